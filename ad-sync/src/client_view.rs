@@ -2,18 +2,18 @@
 //! address.
 //!
 //! Each step is a call of its own, so that the caller can report which one failed: [`controllers`],
-//! [`LocatedController::open`], [`Opened::points`]. The points may be those of another product. The caller decides which point
+//! [`LocatedController::open`], [`BoundConnection::points`]. The points may be those of another product. The caller decides which point
 //! a client would take.
 
-use crate::connection::names::{Names, NamesError};
-use crate::connection::{ConnectFault, Connection, Entry, tls};
-use crate::error::{self, Fault};
+use crate::connection::dns::{DnsError, DnsResolver};
+use crate::connection::{LdapConnectError, LdapConnection, LdapEntry, tls};
+use crate::error::{self, LdapRequestError};
 use ldap3::Scope;
-use passquorum_client::directory::{self, Directory, DirectoryError, Search};
-use passquorum_client::point::{self, Point};
-use passquorum_client::reminder::{self, Registration};
-use passquorum_domain::directory::{AddressError, Server};
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_client::connection_point::{self, DiscoveredPoint};
+use passquorum_client::directory::{self, ClientDirectory, ClientDirectoryError, ClientSearch};
+use passquorum_client::reminder::{self, RegistrationStatus};
+use passquorum_domain::directory::{AddressError, ServerEntry};
+use passquorum_domain::ports::DirectoryErrorKind;
 use rustls::ClientConfig;
 use secrecy::{ExposeSecret as _, SecretString};
 use std::sync::Arc;
@@ -21,7 +21,7 @@ use tokio::runtime::Handle;
 
 /// The account that reads the domain, and the authorities that may sign a controller's certificate.
 pub struct BindSettings {
-    names: Arc<Names>,
+    names: Arc<DnsResolver>,
     tls: Arc<ClientConfig>,
     account: String,
     password: SecretString,
@@ -30,7 +30,7 @@ pub struct BindSettings {
 /// The authorities cannot be used.
 #[derive(Debug, thiserror::Error)]
 #[error("{0}")]
-pub struct LookerError(String);
+pub struct BindSettingsError(String);
 
 impl BindSettings {
     /// Sends nothing yet.
@@ -38,63 +38,64 @@ impl BindSettings {
     /// # Errors
     /// When the authorities are not PEM certificates.
     pub fn new(
-        names: Arc<Names>,
+        names: Arc<DnsResolver>,
         authorities: &str,
         account: &str,
         password: SecretString,
-    ) -> Result<Self, LookerError> {
-        let tls = tls::client_config(authorities).map_err(|error| LookerError(error.to_string()))?;
+    ) -> Result<Self, BindSettingsError> {
+        let tls = tls::client_config(authorities).map_err(|error| BindSettingsError(error.to_string()))?;
         Ok(Self { names, tls, account: account.to_owned(), password })
     }
 }
 
 #[derive(Debug, Clone)]
-pub struct LocatedController(passquorum_domain::directory::Address);
+pub struct LocatedController(passquorum_domain::directory::ControllerAddress);
 
 /// No domain controller was found.
 #[derive(Debug, thiserror::Error)]
 pub enum LocateError {
     /// The server's name has an unknown form.
     #[error("{0:?}: {1}")]
-    Address(String, #[source] UnknownForm),
+    Address(String, #[source] ServerNameError),
     #[error(transparent)]
-    Names(#[from] NamesError),
+    Dns(#[from] DnsError),
 }
 
 /// The name of a server has an unknown form.
 #[derive(Debug, Clone, Copy, thiserror::Error)]
 #[error(transparent)]
-pub struct UnknownForm(#[from] AddressError);
+pub struct ServerNameError(#[from] AddressError);
 
 /// Checks that [`controllers`] can read this name of a server.
 ///
 /// # Errors
 /// When it cannot.
-pub fn check_server(text: &str) -> Result<(), UnknownForm> {
-    Server::parse(text).map(drop).map_err(UnknownForm)
+pub fn check_server(text: &str) -> Result<(), ServerNameError> {
+    ServerEntry::parse(text).map(drop).map_err(ServerNameError)
 }
 
 /// The controllers that `ldaps://host[:port]` or `dns://domain[/site]` names, in the order in which to try them.
 ///
 /// # Errors
 /// When DNS names none, or the text has neither form.
-pub async fn controllers(names: &Names, server: &str) -> Result<Vec<LocatedController>, LocateError> {
-    let server = Server::parse(server).map_err(|why| LocateError::Address(server.to_owned(), why.into()))?;
+pub async fn controllers(names: &DnsResolver, server: &str) -> Result<Vec<LocatedController>, LocateError> {
+    let server =
+        ServerEntry::parse(server).map_err(|why| LocateError::Address(server.to_owned(), why.into()))?;
     let found = match server {
-        Server::At(address) => vec![address],
-        Server::Of { domain, site } => names.controllers(&domain, site.as_ref()).await?,
-        Server::Default { domain } => names.controllers(&domain, names.site()).await?,
-        Server::PrimaryOf { domain } => names.primary(&domain).await?,
-        Server::InSite { domain, site } => names.of_site(&domain, &site).await?,
+        ServerEntry::Host(address) => vec![address],
+        ServerEntry::Dns { domain, site } => names.controllers(&domain, site.as_ref()).await?,
+        ServerEntry::Default { domain } => names.controllers(&domain, names.site()).await?,
+        ServerEntry::Primary { domain } => names.primary(&domain).await?,
+        ServerEntry::InSite { domain, site } => names.of_site(&domain, &site).await?,
         // Only a node can resolve this form.
-        Server::Client { .. } => Vec::new(),
+        ServerEntry::Client { .. } => Vec::new(),
     };
     Ok(found.into_iter().map(LocatedController).collect())
 }
 
 /// Why a controller could not be opened.
 #[derive(Debug, thiserror::Error)]
-pub enum OpenError {
+pub enum OpenControllerError {
     /// No program listens there, it speaks no TLS, or it did not answer in time.
     #[error("{0}")]
     Unreachable(String),
@@ -116,67 +117,78 @@ impl LocatedController {
     ///
     /// # Errors
     /// When any of these fails.
-    pub async fn open(&self, looker: &BindSettings) -> Result<Opened, OpenError> {
+    pub async fn open(&self, looker: &BindSettings) -> Result<BoundConnection, OpenControllerError> {
         let BindSettings { names, tls, account, password } = looker;
-        let opened = Connection::open(&self.0, names, tls, account, password.expose_secret()).await;
-        opened.map(Opened).map_err(|fault| match fault {
-            ConnectFault::Unreachable(why) => OpenError::Unreachable(why),
-            ConnectFault::NoTls(why) => OpenError::Unreachable(format!("{}: {why}", DirectoryReason::NoTls)),
-            ConnectFault::Untrusted(_, why) => OpenError::Untrusted(why),
-            ConnectFault::Unsuitable(reason) => OpenError::Unreachable(reason.to_string()),
-            ConnectFault::BindRefused(result) => {
-                OpenError::BindRefused(error::bind_refused(&self.name(), "sign in", &result).to_string())
+        let opened = LdapConnection::open(&self.0, names, tls, account, password.expose_secret()).await;
+        opened.map(BoundConnection).map_err(|fault| match fault {
+            LdapConnectError::Unreachable(why) => OpenControllerError::Unreachable(why),
+            LdapConnectError::NoTls(why) => {
+                OpenControllerError::Unreachable(format!("{}: {why}", DirectoryErrorKind::NoTls))
             }
+            LdapConnectError::Untrusted(_, why) => OpenControllerError::Untrusted(why),
+            LdapConnectError::Unsuitable(reason) => OpenControllerError::Unreachable(reason.to_string()),
+            LdapConnectError::BindRefused(result) => OpenControllerError::BindRefused(
+                error::bind_refused(&self.name(), "sign in", &result).to_string(),
+            ),
         })
     }
 }
 
 /// A bound connection to a controller.
-pub struct Opened(Connection);
+pub struct BoundConnection(LdapConnection);
 
 #[derive(Debug, thiserror::Error)]
-pub enum ReadError {
+pub enum ReadPointsError {
     /// The domain has no container for points, or the account may not see it.
     #[error("{0} does not exist, or this account may not read it")]
     NoContainer(String),
     #[error("the domain controller did not answer")]
-    NoAnswer,
+    NoResponse,
     #[error("the domain controller refused: {0}")]
     Refused(String),
 }
 
-impl ReadError {
-    fn of(fault: Fault) -> Self {
+impl ReadPointsError {
+    fn of(fault: LdapRequestError) -> Self {
         match fault {
-            Fault::Refused(result) => Self::Refused(error::refused("", "read", &result).to_string()),
-            Fault::NotDone | Fault::NoAnswer => Self::NoAnswer,
-            Fault::Because(reason) => Self::Refused(reason.to_string()),
+            LdapRequestError::Refused(result) => {
+                Self::Refused(error::refused("", "read", &result).to_string())
+            }
+            LdapRequestError::NotDone | LdapRequestError::NoResponse => Self::NoResponse,
+            LdapRequestError::Reason(reason) => Self::Refused(reason.to_string()),
         }
     }
 }
 
-impl Opened {
+impl BoundConnection {
     #[must_use]
     pub fn domain(&self) -> &str {
         self.0.domain()
     }
 
-    /// All service connection points below [`point::CONTAINER`], sorted by name.
+    /// All service connection points below [`connection_point::CONTAINER_RDN`], sorted by name.
     ///
     /// # Errors
     /// When the container does not exist or cannot be read.
-    pub async fn points(&self) -> Result<Vec<Point>, ReadError> {
-        let base = format!("{},{}", point::CONTAINER, self.domain());
-        let scope = directory::Scope::Subtree;
+    pub async fn points(&self) -> Result<Vec<DiscoveredPoint>, ReadPointsError> {
+        let base = format!("{},{}", connection_point::CONTAINER_RDN, self.domain());
+        let scope = directory::ClientSearchScope::Subtree;
         let found = search(
             &self.0,
-            Search { base: &base, scope, filter: point::FILTER, attributes: point::ATTRIBUTES },
+            ClientSearch {
+                base: &base,
+                scope,
+                filter: connection_point::SEARCH_FILTER,
+                attributes: connection_point::SEARCH_ATTRIBUTES,
+            },
         )
         .await;
         let mut points: Vec<_> = match found {
-            Ok(entries) => entries.iter().map(Point::of).collect(),
-            Err(Fault::Refused(result)) if result.rc == 32 => return Err(ReadError::NoContainer(base)),
-            Err(fault) => return Err(ReadError::of(fault)),
+            Ok(entries) => entries.iter().map(DiscoveredPoint::of).collect(),
+            Err(LdapRequestError::Refused(result)) if result.rc == 32 => {
+                return Err(ReadPointsError::NoContainer(base));
+            }
+            Err(fault) => return Err(ReadPointsError::of(fault)),
         };
         points.sort_by(|one, other| one.name.cmp(&other.name));
         Ok(points)
@@ -190,46 +202,54 @@ impl Opened {
         &self,
         account: &str,
         realm: Option<&str>,
-    ) -> Result<Registration, DirectoryError> {
-        let mut directory = Blocking { connection: self.0.clone(), runtime: Handle::current() };
+    ) -> Result<RegistrationStatus, ClientDirectoryError> {
+        let mut directory = BlockingConnection { connection: self.0.clone(), runtime: Handle::current() };
         let account = account.to_owned();
         let realm = realm.map(str::to_owned);
         let look = move || reminder::registration(&mut directory, &account, realm.as_deref());
-        tokio::task::spawn_blocking(look).await.map_err(|error| DirectoryError(error.to_string()))?
+        tokio::task::spawn_blocking(look).await.map_err(|error| ClientDirectoryError(error.to_string()))?
     }
 }
 
-async fn search(connection: &Connection, search: Search<'_>) -> Result<Vec<directory::Entry>, Fault> {
-    let Search { base, scope, filter, attributes } = search;
+async fn search(
+    connection: &LdapConnection,
+    search: ClientSearch<'_>,
+) -> Result<Vec<directory::ClientEntry>, LdapRequestError> {
+    let ClientSearch { base, scope, filter, attributes } = search;
     let scope = match scope {
-        directory::Scope::Object => Scope::Base,
-        directory::Scope::Children => Scope::OneLevel,
-        directory::Scope::Subtree => Scope::Subtree,
+        directory::ClientSearchScope::Object => Scope::Base,
+        directory::ClientSearchScope::Children => Scope::OneLevel,
+        directory::ClientSearchScope::Subtree => Scope::Subtree,
     };
     let most = i32::try_from(directory::MAX_ENTRIES).unwrap_or(i32::MAX);
-    let converted = |entry: &Entry| {
+    let converted = |entry: &LdapEntry| {
         let values =
             |name: &&str| ((*name).to_owned(), entry.values(name).into_iter().map(<[u8]>::to_vec).collect());
-        directory::Entry::new(entry.dn().to_owned(), attributes.iter().map(values))
+        directory::ClientEntry::new(entry.dn().to_owned(), attributes.iter().map(values))
     };
     Ok(connection.search(base, scope, filter, attributes, most).await?.iter().map(converted).collect())
 }
 
 /// A connection for the client's own code, which is synchronous. It only reads.
-struct Blocking {
-    connection: Connection,
+struct BlockingConnection {
+    connection: LdapConnection,
     runtime: Handle,
 }
 
-impl Directory for Blocking {
-    fn search(&mut self, wanted: Search<'_>) -> Result<Vec<directory::Entry>, DirectoryError> {
+impl ClientDirectory for BlockingConnection {
+    fn search(
+        &mut self,
+        wanted: ClientSearch<'_>,
+    ) -> Result<Vec<directory::ClientEntry>, ClientDirectoryError> {
         match self.runtime.block_on(search(&self.connection, wanted)) {
-            Err(Fault::Refused(result)) if directory::NOT_HERE.contains(&result.rc) => Ok(Vec::new()),
-            found => found.map_err(|fault| DirectoryError(ReadError::of(fault).to_string())),
+            Err(LdapRequestError::Refused(result)) if directory::NOT_FOUND_CODES.contains(&result.rc) => {
+                Ok(Vec::new())
+            }
+            found => found.map_err(|fault| ClientDirectoryError(ReadPointsError::of(fault).to_string())),
         }
     }
 
-    fn write_keywords(&mut self, dn: &str, _: &str, _: &[String]) -> Result<(), DirectoryError> {
-        Err(DirectoryError(format!("a diagnosis does not write {dn}")))
+    fn write_keywords(&mut self, dn: &str, _: &str, _: &[String]) -> Result<(), ClientDirectoryError> {
+        Err(ClientDirectoryError(format!("a diagnosis does not write {dn}")))
     }
 }

@@ -1,7 +1,7 @@
 //! The rules that every `Directory` must keep, as a test suite. It runs on the demonstration directory, on a fake, and on real domain
 //! controllers, also on a customer's ([`crate::selftest`]). So it follows the domain's own password rules, and no password is a constant.
 //!
-//! [`container::verify`] does the same for the storage container. Each run changes the users of the [`Fixture`], so it
+//! [`container::verify`] does the same for the storage container. Each run changes the users of the [`DirectoryFixture`], so it
 //! needs a fresh directory.
 
 mod accounts;
@@ -22,13 +22,13 @@ use passquorum_domain::directory::{
     DistinguishedName, DomainPasswordRules, LoginName, RulesSource, UserRecord,
 };
 use passquorum_domain::ports::{
-    Directory, DirectoryError, DirectoryReason, Found, PasswordCheck, ResetOptions,
+    Directory, DirectoryError, DirectoryErrorKind, PasswordCheck, ResetOptions, UserLookup,
 };
 use std::fmt;
 
 /// A user in the directory under test.
 #[derive(Debug, Clone)]
-pub struct KnownUser {
+pub struct FixtureUser {
     pub account: String,
     pub upn: String,
     pub mail: String,
@@ -38,19 +38,19 @@ pub struct KnownUser {
 
 /// The content of the directory under test. Each field needs a user of its own.
 #[derive(Debug, Clone)]
-pub struct Fixture {
-    pub ordinary: KnownUser,
+pub struct DirectoryFixture {
+    pub ordinary: FixtureUser,
     /// An ordinary user whose password and profile the suite changes.
-    pub changing: KnownUser,
+    pub changing: FixtureUser,
     /// An ordinary user whom the suite locks out.
-    pub lockable: KnownUser,
-    pub disabled: KnownUser,
+    pub lockable: FixtureUser,
+    pub disabled: FixtureUser,
     /// A user whose UPN is the mail address of this user and of another.
-    pub strict: KnownUser,
+    pub strict: FixtureUser,
     /// A member of `inner_group` only.
-    pub nested: KnownUser,
+    pub nested: FixtureUser,
     /// A user whom the access account may only read, if there is one.
-    pub protected: Option<KnownUser>,
+    pub protected: Option<FixtureUser>,
     /// A mail address that two users have.
     pub shared_mail: String,
     /// The group that `ordinary` is a direct member of, and that `inner_group` is a member of.
@@ -78,36 +78,36 @@ pub struct Fixture {
 /// A broken rule.
 #[derive(Debug, thiserror::Error)]
 #[error("this rule must be kept: {rule}. Seen: {seen}")]
-pub struct Violation {
+pub struct ConformanceError {
     pub rule: &'static str,
     /// Each name in it stands in quotation marks, as `Debug` writes it, so that a report can leave it out.
     pub seen: String,
 }
 
 /// How a check ended that broke no rule.
-pub(crate) enum Finding {
+pub(crate) enum ConformanceOutcome {
     /// With what it saw.
     Passed(String),
     /// With the reason why this directory cannot show it.
     Skipped(&'static str),
 }
 
-type Checked = Result<Finding, Violation>;
+type ConformanceResult = Result<ConformanceOutcome, ConformanceError>;
 
-pub(crate) struct Check {
+pub(crate) struct ConformanceCheck {
     pub(crate) name: &'static str,
     pub(crate) expected: &'static str,
-    pub(crate) run: for<'a> fn(&'a Suite<'a>) -> BoxFuture<'a, Checked>,
+    pub(crate) run: for<'a> fn(&'a ConformanceSuite<'a>) -> BoxFuture<'a, ConformanceResult>,
 }
 
 macro_rules! checks {
     ($($method:ident, $name:literal, $expected:literal;)*) => {
-        &[$(Check { name: $name, expected: $expected, run: |suite| Box::pin(suite.$method()) }),*]
+        &[$(ConformanceCheck { name: $name, expected: $expected, run: |suite| Box::pin(suite.$method()) }),*]
     };
 }
 
 /// In the order in which they must run: the first ones need the users as the fixture describes them.
-pub(crate) const CHECKS: &[Check] = checks! {
+pub(crate) const CHECKS: &[ConformanceCheck] = checks! {
     connection, "connection", "the access account binds over TLS";
     names, "names", "each name of a user finds that user only";
     searches, "search", "operators find users by parts of names";
@@ -137,27 +137,30 @@ pub(crate) const CHECKS: &[Check] = checks! {
 ///
 /// # Errors
 /// The first broken rule.
-pub async fn verify(directory: &dyn Directory, fixture: &Fixture) -> Result<Vec<&'static str>, Violation> {
+pub async fn verify(
+    directory: &dyn Directory,
+    fixture: &DirectoryFixture,
+) -> Result<Vec<&'static str>, ConformanceError> {
     let mut passwords = PasswordSource::new([0; 32]);
     passwords.require(fixture.rules.min_length);
-    let suite = Suite { directory, fixture, passwords: &passwords };
+    let suite = ConformanceSuite { directory, fixture, passwords: &passwords };
     let mut skipped = Vec::new();
     for check in CHECKS {
-        if let Finding::Skipped(_) = (check.run)(&suite).await? {
+        if let ConformanceOutcome::Skipped(_) = (check.run)(&suite).await? {
             skipped.push(check.name);
         }
     }
     Ok(skipped)
 }
 
-pub(crate) struct Suite<'a> {
+pub(crate) struct ConformanceSuite<'a> {
     pub(crate) directory: &'a dyn Directory,
-    pub(crate) fixture: &'a Fixture,
+    pub(crate) fixture: &'a DirectoryFixture,
     pub(crate) passwords: &'a PasswordSource,
 }
 
-impl Suite<'_> {
-    async fn connection(&self) -> Checked {
+impl ConformanceSuite<'_> {
+    async fn connection(&self) -> ConformanceResult {
         seen("a directory that works passes its own check", self.directory.check().await)?;
         passed("bound")
     }
@@ -167,23 +170,23 @@ impl Suite<'_> {
     }
 
     /// Skips a check of a rule that the password policy lacks.
-    fn without(&self, why: &'static str) -> Finding {
-        Finding::Skipped(if self.hides_policy() {
+    fn without(&self, why: &'static str) -> ConformanceOutcome {
+        ConformanceOutcome::Skipped(if self.hides_policy() {
             "the server does not show its password policy"
         } else {
             why
         })
     }
 
-    async fn user(&self, user: &KnownUser) -> Result<UserRecord, Violation> {
+    async fn user(&self, user: &FixtureUser) -> Result<UserRecord, ConformanceError> {
         self.one(&user.account).await
     }
 
-    async fn one(&self, name: &str) -> Result<UserRecord, Violation> {
+    async fn one(&self, name: &str) -> Result<UserRecord, ConformanceError> {
         let rule = "a user is found by account name, UPN and mail";
         match seen(rule, self.directory.find(&typed(name)?).await)? {
-            Found::One(record) => Ok(*record),
-            other => Err(Violation { rule, seen: format!("{other:?} for {name:?}") }),
+            UserLookup::One(record) => Ok(*record),
+            other => Err(ConformanceError { rule, seen: format!("{other:?} for {name:?}") }),
         }
     }
 
@@ -193,16 +196,16 @@ impl Suite<'_> {
         user: &UserRecord,
         password: &Password,
         expected: PasswordCheck,
-    ) -> Result<(), Violation> {
+    ) -> Result<(), ConformanceError> {
         same(rule, &seen(rule, self.directory.check_password(user, password).await)?, &expected)
     }
 }
 
 /// A reset that neither unlocks the account nor requires a change.
-const PLAIN: ResetOptions = ResetOptions { unlock: false, must_change: false };
+const PLAIN_RESET: ResetOptions = ResetOptions { unlock: false, must_change: false };
 
-fn passed(observed: impl Into<String>) -> Checked {
-    Ok(Finding::Passed(observed.into()))
+fn passed(observed: impl Into<String>) -> ConformanceResult {
+    Ok(ConformanceOutcome::Passed(observed.into()))
 }
 
 /// Without the controller's name.
@@ -211,31 +214,35 @@ pub(crate) fn described(error: &DirectoryError) -> String {
     format!("{}: {}{code}", error.operation, error.reason)
 }
 
-fn seen<T>(rule: &'static str, outcome: Result<T, DirectoryError>) -> Result<T, Violation> {
-    outcome.map_err(|error| Violation { rule, seen: described(&error) })
+fn seen<T>(rule: &'static str, outcome: Result<T, DirectoryError>) -> Result<T, ConformanceError> {
+    outcome.map_err(|error| ConformanceError { rule, seen: described(&error) })
 }
 
-fn same<T: PartialEq + fmt::Debug>(rule: &'static str, actual: &T, expected: &T) -> Result<(), Violation> {
+fn same<T: PartialEq + fmt::Debug>(
+    rule: &'static str,
+    actual: &T,
+    expected: &T,
+) -> Result<(), ConformanceError> {
     if actual == expected {
         Ok(())
     } else {
-        Err(Violation { rule, seen: format!("{actual:?} instead of {expected:?}") })
+        Err(ConformanceError { rule, seen: format!("{actual:?} instead of {expected:?}") })
     }
 }
 
 fn refused<T>(
     rule: &'static str,
     outcome: Result<T, DirectoryError>,
-    reason: DirectoryReason,
-) -> Result<DirectoryError, Violation> {
+    reason: DirectoryErrorKind,
+) -> Result<DirectoryError, ConformanceError> {
     match outcome {
         Err(error) if error.reason == reason => Ok(error),
-        Err(error) => Err(Violation { rule, seen: described(&error) }),
-        Ok(_) => Err(Violation { rule, seen: "it was accepted".to_owned() }),
+        Err(error) => Err(ConformanceError { rule, seen: described(&error) }),
+        Ok(_) => Err(ConformanceError { rule, seen: "it was accepted".to_owned() }),
     }
 }
 
-fn typed(name: &str) -> Result<LoginName, Violation> {
+fn typed(name: &str) -> Result<LoginName, ConformanceError> {
     LoginName::parse(name)
-        .map_err(|error| Violation { rule: "names parse", seen: format!("{name:?}: {error}") })
+        .map_err(|error| ConformanceError { rule: "names parse", seen: format!("{name:?}: {error}") })
 }

@@ -1,39 +1,39 @@
 //! A TLS connection to one domain controller, bound as the access account, or as a user to check a password.
 //!
-//! Every wait has a time limit. A search without an answer has changed nothing ([`Fault::NotDone`]). A modification
-//! without an answer may have happened ([`Fault::NoAnswer`]). Neither connection is used again.
+//! Every wait has a time limit. A search without an answer has changed nothing ([`LdapRequestError::NotDone`]). A modification
+//! without an answer may have happened ([`LdapRequestError::NoResponse`]). Neither connection is used again.
 
 pub(crate) mod ber;
 mod change;
 mod dial;
+pub(crate) mod dns;
 mod entry;
 pub(crate) mod filter;
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
 pub(crate) mod guard;
-pub(crate) mod names;
 mod paging;
-mod root;
+mod root_dse;
 mod scan;
 pub(crate) mod schema;
 pub(crate) mod tls;
 
-pub(crate) use change::Change;
-pub(crate) use dial::ConnectFault;
-pub(crate) use entry::Entry;
+pub(crate) use change::AttributeChange;
+pub(crate) use dial::LdapConnectError;
+pub(crate) use entry::LdapEntry;
 
-use crate::connection::names::Names;
-use crate::error::Fault;
+use crate::connection::dns::DnsResolver;
+use crate::error::LdapRequestError;
 use dial::connect;
 use ldap3::controls::{Control, PagedResults, RawControl};
 use ldap3::exop::PasswordModify;
 use ldap3::{Ldap, LdapError, LdapResult, Scope, SearchEntry, SearchOptions};
 use passquorum_containment::contain;
-use passquorum_domain::directory::{Address, DirectoryKind, DistinguishedName, ObjectGuid};
-use passquorum_domain::ports::DirectoryReason;
-use root::Root;
+use passquorum_domain::directory::{ControllerAddress, DirectoryKind, DistinguishedName, ObjectGuid};
+use passquorum_domain::ports::DirectoryErrorKind;
+use root_dse::RootDseInfo;
 use rustls::ClientConfig;
-use schema::Schema;
+use schema::LdapSchema;
 use std::collections::HashSet;
 use std::io;
 use std::sync::Arc;
@@ -42,22 +42,22 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// The time limit for an answer.
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(10);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Entries of one page. Domain controllers return no more by default.
-pub(crate) const MAX_PAGE: i32 = 1000;
+pub(crate) const MAX_PAGE_SIZE: i32 = 1000;
 /// The time limit for one page of a long list.
 const PAGE_TIMEOUT: Duration = Duration::from_secs(60);
 /// Paged results (RFC 2696).
-const PAGED_RESULTS: &str = "1.2.840.113556.1.4.319";
+const PAGED_RESULTS_OID: &str = "1.2.840.113556.1.4.319";
 /// The control "policy hints": it makes a reset obey the password history and the minimum age (MS-ADTS 3.1.1.3.4.1.27).
-pub(crate) const POLICY_HINTS: &str = "1.2.840.113556.1.4.2239";
+pub(crate) const POLICY_HINTS_OID: &str = "1.2.840.113556.1.4.2239";
 /// The password policy control (draft-behera-ldap-password-policy, 6.1).
-pub(crate) const PASSWORD_POLICY: &str = "1.3.6.1.4.1.42.2.27.8.5.1";
+pub(crate) const PASSWORD_POLICY_OID: &str = "1.3.6.1.4.1.42.2.27.8.5.1";
 
 /// The most bytes of memory for the entries of one search.
-const MAX_WEIGHT: usize = 64 * 1024 * 1024;
+const MAX_SEARCH_BYTES: usize = 64 * 1024 * 1024;
 /// The most entries of all pages where a search collects them.
-const MAX_TOGETHER: usize = 100_000;
+const MAX_TOTAL_ENTRIES: usize = 100_000;
 /// The most references to other controllers in one search. A controller sends one for each domain and partition below.
 const MAX_REFERENCES: usize = 64;
 
@@ -69,78 +69,79 @@ pub(crate) const NO_SUCH_OBJECT: u32 = 32;
 
 /// A bound connection. Clones share it.
 #[derive(Debug, Clone)]
-pub(crate) struct Connection {
+pub(crate) struct LdapConnection {
     ldap: Ldap,
-    root: Arc<Root>,
-    schema: &'static Schema,
+    root: Arc<RootDseInfo>,
+    schema: &'static LdapSchema,
     is_reserved: Arc<AtomicBool>,
     /// The deadline of the request that uses it.
     until: Option<Instant>,
 }
 
-impl Connection {
+impl LdapConnection {
     /// Connects, verifies the certificate, binds and reads the root entry.
     pub(crate) async fn open(
-        address: &Address,
-        names: &Names,
+        address: &ControllerAddress,
+        names: &DnsResolver,
         tls: &Arc<ClientConfig>,
         name: &str,
         password: &str,
-    ) -> Result<Self, ConnectFault> {
+    ) -> Result<Self, LdapConnectError> {
         // A simple bind without a password is anonymous and succeeds (RFC 4513, 5.1.2).
         if password.is_empty() {
             let text = "the access account has no password".to_owned();
             let refs = Vec::new();
             let result = LdapResult { rc: 49, matched: String::new(), text, refs, ctrls: Vec::new() };
-            return Err(ConnectFault::BindRefused(result));
+            return Err(LdapConnectError::BindRefused(result));
         }
         let mut ldap = connect(address, names, tls).await?;
-        let silent = || ConnectFault::Unreachable("the bind was not answered".to_owned());
+        let silent = || LdapConnectError::Unreachable("the bind was not answered".to_owned());
         let result =
-            ldap.with_timeout(ANSWER_TIMEOUT).simple_bind(name, password).await.map_err(|_| silent())?;
+            ldap.with_timeout(RESPONSE_TIMEOUT).simple_bind(name, password).await.map_err(|_| silent())?;
         if result.rc != 0 {
-            return Err(ConnectFault::BindRefused(result));
+            return Err(LdapConnectError::BindRefused(result));
         }
         Self::over(ldap).await
     }
 
     /// Connects without a bind. Returns the server's kind and the DN of its first domain or suffix.
     pub(crate) async fn describe(
-        address: &Address,
-        names: &Names,
+        address: &ControllerAddress,
+        names: &DnsResolver,
         tls: &Arc<ClientConfig>,
-    ) -> Result<(Option<DirectoryKind>, String), ConnectFault> {
+    ) -> Result<(Option<DirectoryKind>, String), LdapConnectError> {
         let connection = Self::over(connect(address, names, tls).await?).await?;
         Ok((connection.root.kind, connection.domain().to_owned()))
     }
 
-    fn new(ldap: Ldap, root: Root) -> Self {
+    fn new(ldap: Ldap, root: RootDseInfo) -> Self {
         Self {
             ldap,
             root: Arc::new(root),
-            schema: &Schema::ACTIVE_DIRECTORY,
+            schema: &LdapSchema::ACTIVE_DIRECTORY,
             is_reserved: Arc::default(),
             until: None,
         }
     }
 
-    async fn over(ldap: Ldap) -> Result<Self, ConnectFault> {
-        let connection = Self::new(ldap, Root::default());
-        let root = connection.read("", filter::ANY, Root::ATTRIBUTES).await.ok().flatten();
-        let root = root
-            .ok_or_else(|| ConnectFault::Unreachable("it does not report its naming context".to_owned()))?;
-        Ok(Self { root: Arc::new(Root::of(&root)), ..connection })
+    async fn over(ldap: Ldap) -> Result<Self, LdapConnectError> {
+        let connection = Self::new(ldap, RootDseInfo::default());
+        let root = connection.read("", filter::ANY_OBJECT, RootDseInfo::ATTRIBUTES).await.ok().flatten();
+        let root = root.ok_or_else(|| {
+            LdapConnectError::Unreachable("it does not report its naming context".to_owned())
+        })?;
+        Ok(Self { root: Arc::new(RootDseInfo::of(&root)), ..connection })
     }
 
     /// The connection for the users below `base` of a server with this schema. Fails if the server says that it is of another kind.
     pub(crate) fn for_users(
         self,
-        schema: &'static Schema,
+        schema: &'static LdapSchema,
         base: &DistinguishedName,
-    ) -> Result<Self, ConnectFault> {
+    ) -> Result<Self, LdapConnectError> {
         match self.root.kind {
             Some(found) if found != schema.kind => {
-                Err(ConnectFault::Unsuitable(DirectoryReason::OtherKind(found)))
+                Err(LdapConnectError::Unsuitable(DirectoryErrorKind::KindMismatch(found)))
             }
             _ if schema.kind.is_windows_domain() => Ok(self),
             _ => Ok(Self { root: Arc::new(self.root.around(base)), schema, ..self }),
@@ -150,26 +151,26 @@ impl Connection {
     /// Binds as a user on a separate connection to the same server.
     pub(crate) async fn bind_as(
         &self,
-        address: &Address,
-        names: &Names,
+        address: &ControllerAddress,
+        names: &DnsResolver,
         tls: &Arc<ClientConfig>,
         name: &str,
         password: &str,
-    ) -> Result<(LdapResult, Self), Fault> {
-        let mut ldap = connect(address, names, tls).await.map_err(|_| Fault::NotDone)?;
+    ) -> Result<(LdapResult, Self), LdapRequestError> {
+        let mut ldap = connect(address, names, tls).await.map_err(|_| LdapRequestError::NotDone)?;
         match ldap
             .with_controls(self.policy_control())
-            .with_timeout(ANSWER_TIMEOUT)
+            .with_timeout(RESPONSE_TIMEOUT)
             .simple_bind(name, password)
             .await
         {
             Ok(result) => Ok((result, Self { ldap, ..self.clone() })),
-            Err(LdapError::OpSend { .. }) => Err(Fault::NotDone),
-            Err(_) => Err(Fault::NoAnswer),
+            Err(LdapError::OpSend { .. }) => Err(LdapRequestError::NotDone),
+            Err(_) => Err(LdapRequestError::NoResponse),
         }
     }
 
-    pub(crate) fn schema(&self) -> &'static Schema {
+    pub(crate) fn schema(&self) -> &'static LdapSchema {
         self.schema
     }
 
@@ -180,7 +181,7 @@ impl Connection {
 
     fn policy_control(&self) -> Vec<RawControl> {
         Vec::from_iter(self.offers_password_policy().then(|| RawControl {
-            ctype: PASSWORD_POLICY.to_owned(),
+            ctype: PASSWORD_POLICY_OID.to_owned(),
             crit: false,
             val: None,
         }))
@@ -203,7 +204,7 @@ impl Connection {
     /// The time limit for the next answer.
     fn left(&self) -> Duration {
         let left = self.until.map(|end| end.saturating_duration_since(Instant::now()));
-        left.map_or(ANSWER_TIMEOUT, |left| left.min(ANSWER_TIMEOUT))
+        left.map_or(RESPONSE_TIMEOUT, |left| left.min(RESPONSE_TIMEOUT))
     }
 
     /// The DN of the controller's domain, or of the suffix that holds the users.
@@ -232,10 +233,10 @@ impl Connection {
         dn: &str,
         filter: &str,
         attributes: &[&str],
-    ) -> Result<Option<Entry>, Fault> {
+    ) -> Result<Option<LdapEntry>, LdapRequestError> {
         match self.search(dn, Scope::Base, filter, attributes, 1).await {
             Ok(entries) => Ok(entries.into_iter().next()),
-            Err(Fault::Refused(result)) if result.rc == 32 => Ok(None),
+            Err(LdapRequestError::Refused(result)) if result.rc == 32 => Ok(None),
             Err(fault) => Err(fault),
         }
     }
@@ -248,7 +249,7 @@ impl Connection {
         filter: &str,
         attributes: &[&str],
         limit: i32,
-    ) -> Result<Vec<Entry>, Fault> {
+    ) -> Result<Vec<LdapEntry>, LdapRequestError> {
         self.search_with(base, scope, filter, attributes, limit, Vec::new()).await
     }
 
@@ -261,7 +262,7 @@ impl Connection {
         attributes: &[&str],
         limit: i32,
         controls: Vec<RawControl>,
-    ) -> Result<Vec<Entry>, Fault> {
+    ) -> Result<Vec<LdapEntry>, LdapRequestError> {
         let mut controls = controls;
         if scope != Scope::Base && self.schema.kind.is_windows_domain() {
             // Samba ignores the size limit of a search, but obeys that of a page.
@@ -274,11 +275,11 @@ impl Connection {
             self.left(),
             collect(&mut ldap, self.schema, base, scope, filter, attributes, limit),
         );
-        let Ok(Ok((entries, result))) = answer.await else { return Err(Fault::NotDone) };
+        let Ok(Ok((entries, result))) = answer.await else { return Err(LdapRequestError::NotDone) };
         let is_full =
             result.rc == SIZE_LIMIT_EXCEEDED && i32::try_from(entries.len()).is_ok_and(|n| n >= limit);
         if result.rc != 0 && !is_full {
-            return Err(Fault::Refused(result));
+            return Err(LdapRequestError::Refused(result));
         }
         Ok(entries)
     }
@@ -291,22 +292,23 @@ impl Connection {
         attributes: &[&str],
         size: i32,
         cookie: Vec<u8>,
-    ) -> Result<SearchPage, Fault> {
+    ) -> Result<SearchPage, LdapRequestError> {
         let mut ldap = self.ldap.clone();
         ldap.with_controls(RawControl { crit: true, ..PagedResults { size, cookie }.into() });
         let answer = collect(&mut ldap, self.schema, base, Scope::Subtree, filter, attributes, size);
         let Ok(Ok((entries, result))) = tokio::time::timeout(PAGE_TIMEOUT, answer).await else {
-            return Err(Fault::NotDone);
+            return Err(LdapRequestError::NotDone);
         };
         if [SIZE_LIMIT_EXCEEDED, ADMIN_LIMIT_EXCEEDED].contains(&result.rc) {
-            return Err(Fault::Because(DirectoryReason::SizeLimit));
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::SizeLimit));
         }
         if result.rc != 0 {
-            return Err(Fault::Refused(result));
+            return Err(LdapRequestError::Refused(result));
         }
         let control = result.ctrls.into_iter().map(|Control(_, control)| control);
-        let place = control.filter(|control| control.ctype == PAGED_RESULTS).find_map(|control| control.val);
-        let cookie = place.as_deref().and_then(paging::cookie).ok_or(Fault::NotDone)?.to_vec();
+        let place =
+            control.filter(|control| control.ctype == PAGED_RESULTS_OID).find_map(|control| control.val);
+        let cookie = place.as_deref().and_then(paging::cookie).ok_or(LdapRequestError::NotDone)?.to_vec();
         Ok(SearchPage { entries, cookie })
     }
 
@@ -314,9 +316,9 @@ impl Connection {
     pub(crate) async fn modify(
         &self,
         dn: &str,
-        changes: Vec<Change<'_>>,
+        changes: Vec<AttributeChange<'_>>,
         controls: Vec<RawControl>,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), LdapRequestError> {
         let mut ldap = self.ldap.clone();
         let changes = changes.into_iter().map(|change| change.into_mod(self.schema)).collect();
         let left = self.time_to_change()?;
@@ -324,7 +326,7 @@ impl Connection {
     }
 
     /// Sets a password by the operation Password Modify (RFC 3062), so that the server hashes it.
-    pub(crate) async fn modify_password(&self, request: PasswordModify<'_>) -> Result<(), Fault> {
+    pub(crate) async fn modify_password(&self, request: PasswordModify<'_>) -> Result<(), LdapRequestError> {
         let mut ldap = self.ldap.clone();
         let left = self.time_to_change()?;
         modified(
@@ -342,31 +344,35 @@ impl Connection {
         base: &str,
         filter: &str,
         attributes: &[&str],
-    ) -> Result<Vec<Entry>, Fault> {
+    ) -> Result<Vec<LdapEntry>, LdapRequestError> {
         let pages = async {
             let mut found = Vec::new();
             let mut cookie = Vec::new();
             loop {
-                let page = self.page(base, filter, attributes, MAX_PAGE, cookie).await?;
+                let page = self.page(base, filter, attributes, MAX_PAGE_SIZE, cookie).await?;
                 found.extend(page.entries);
                 if page.cookie.is_empty() {
                     return Ok(found);
                 }
-                if found.len() > MAX_TOGETHER {
-                    return Err(Fault::NotDone);
+                if found.len() > MAX_TOTAL_ENTRIES {
+                    return Err(LdapRequestError::NotDone);
                 }
                 cookie = page.cookie;
             }
         };
-        match tokio::time::timeout(ANSWER_TIMEOUT, pages).await {
-            Ok(Err(Fault::Refused(result))) if result.rc == NO_SUCH_OBJECT => Ok(Vec::new()),
+        match tokio::time::timeout(RESPONSE_TIMEOUT, pages).await {
+            Ok(Err(LdapRequestError::Refused(result))) if result.rc == NO_SUCH_OBJECT => Ok(Vec::new()),
             Ok(found) => found,
-            Err(_) => Err(Fault::NotDone),
+            Err(_) => Err(LdapRequestError::NotDone),
         }
     }
 
     /// Creates an object.
-    pub(crate) async fn add(&self, dn: &str, attributes: Vec<(&str, Vec<Vec<u8>>)>) -> Result<(), Fault> {
+    pub(crate) async fn add(
+        &self,
+        dn: &str,
+        attributes: Vec<(&str, Vec<Vec<u8>>)>,
+    ) -> Result<(), LdapRequestError> {
         let mut ldap = self.ldap.clone();
         let attributes = attributes
             .into_iter()
@@ -376,15 +382,15 @@ impl Connection {
     }
 
     /// Deletes an object without children.
-    pub(crate) async fn delete(&self, dn: &str) -> Result<(), Fault> {
+    pub(crate) async fn delete(&self, dn: &str) -> Result<(), LdapRequestError> {
         let mut ldap = self.ldap.clone();
         changed(ldap.with_timeout(self.time_to_change()?).delete(dn).await)
     }
 
     /// A change is not sent when no time is left to wait for its answer.
-    fn time_to_change(&self) -> Result<Duration, Fault> {
+    fn time_to_change(&self) -> Result<Duration, LdapRequestError> {
         let left = self.left();
-        if left.is_zero() { Err(Fault::NotDone) } else { Ok(left) }
+        if left.is_zero() { Err(LdapRequestError::NotDone) } else { Ok(left) }
     }
 }
 
@@ -392,13 +398,13 @@ impl Connection {
 /// other servers.
 async fn collect(
     ldap: &mut Ldap,
-    schema: &'static Schema,
+    schema: &'static LdapSchema,
     base: &str,
     scope: Scope,
     filter: &str,
     attributes: &[&str],
     limit: i32,
-) -> Result<(Vec<Entry>, LdapResult), LdapError> {
+) -> Result<(Vec<LdapEntry>, LdapResult), LdapError> {
     let attributes: Vec<_> = attributes.iter().map(|name| schema.name(name)).collect();
     let mut stream = ldap.streaming_search(base, scope, filter, attributes).await?;
     let mut entries = Vec::new();
@@ -409,35 +415,36 @@ async fn collect(
             references += 1;
         } else {
             let read = contain(|| SearchEntry::construct(item));
-            let entry = Entry(read.map_err(|panicked| LdapError::from(io::Error::other(panicked)))?, schema);
+            let entry =
+                LdapEntry(read.map_err(|panicked| LdapError::from(io::Error::other(panicked)))?, schema);
             weight += entry.weight();
             entries.push(entry);
         }
         let too_many = references > MAX_REFERENCES || i32::try_from(entries.len()).is_ok_and(|n| n > limit);
-        if too_many || weight > MAX_WEIGHT {
+        if too_many || weight > MAX_SEARCH_BYTES {
             return Err(LdapError::EndOfStream);
         }
     }
     Ok((entries, stream.finish().await))
 }
 
-fn modified(answer: Result<LdapResult, LdapError>) -> Result<(), Fault> {
+fn modified(answer: Result<LdapResult, LdapError>) -> Result<(), LdapRequestError> {
     match changed(answer) {
         // A read-only controller answers each change with a referral to a writable one, and has changed nothing.
-        Err(Fault::Refused(result)) if result.rc == REFERRAL => {
-            Err(Fault::Because(DirectoryReason::ReadOnly))
+        Err(LdapRequestError::Refused(result)) if result.rc == REFERRAL => {
+            Err(LdapRequestError::Reason(DirectoryErrorKind::ReadOnly))
         }
         outcome => outcome,
     }
 }
 
 /// The outcome of a request that changes an object.
-fn changed(answer: Result<LdapResult, LdapError>) -> Result<(), Fault> {
+fn changed(answer: Result<LdapResult, LdapError>) -> Result<(), LdapRequestError> {
     match answer {
         Ok(result) if result.rc == 0 => Ok(()),
-        Ok(result) => Err(Fault::Refused(result)),
-        Err(LdapError::OpSend { .. }) => Err(Fault::NotDone),
-        Err(_) => Err(Fault::NoAnswer),
+        Ok(result) => Err(LdapRequestError::Refused(result)),
+        Err(LdapError::OpSend { .. }) => Err(LdapRequestError::NotDone),
+        Err(_) => Err(LdapRequestError::NoResponse),
     }
 }
 
@@ -447,7 +454,7 @@ pub(crate) fn dn_of(guid: ObjectGuid) -> String {
 }
 
 pub(crate) struct SearchPage {
-    pub(crate) entries: Vec<Entry>,
+    pub(crate) entries: Vec<LdapEntry>,
     /// The controller's bookmark for the next page; empty after the last.
     pub(crate) cookie: Vec<u8>,
 }

@@ -13,16 +13,17 @@
 //! Rights of the access account: create `serviceConnectionPoint` objects in the parent of the container, and write its
 //! two attributes. The account that creates an object owns it.
 
-use crate::connection::names::Names;
-use crate::connection::schema::Schema;
-use crate::connection::{Change, Connection, filter};
-use crate::error::Fault;
-use crate::pool::{self, Pool, Prefer, ReadOnly};
+use crate::connection::dns::DnsResolver;
+use crate::connection::schema::LdapSchema;
+use crate::connection::{AttributeChange, LdapConnection, filter};
+use crate::error::LdapRequestError;
+use crate::pool::{self, ControllerPreference, LdapPool, ReadOnlyControllers};
 use async_trait::async_trait;
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::directory::{DistinguishedName, Server};
+use passquorum_domain::directory::{DistinguishedName, ServerEntry};
 use passquorum_domain::ports::{
-    Container, ContainerError, DirectoryError, DirectoryReason, Fence, Held, Mark,
+    ChangeMarker, ContainerContent, ContainerError, DirectoryError, DirectoryErrorKind, Fence,
+    StorageContainer,
 };
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{ConnectionId, RealmId};
@@ -30,19 +31,19 @@ use passquorum_text::chunks;
 use secrecy::SecretString;
 use std::sync::Arc;
 
-pub(crate) const CLASS: &str = "serviceConnectionPoint";
-pub(crate) const FENCE: &str = "adminDescription";
-pub(crate) const DOCUMENT: &str = "serviceBindingInformation";
+pub(crate) const OBJECT_CLASS: &str = "serviceConnectionPoint";
+pub(crate) const FENCE_ATTR: &str = "adminDescription";
+pub(crate) const DOCUMENT_ATTR: &str = "serviceBindingInformation";
 /// A number that grows with each change of the object on one domain controller.
-pub(crate) const CHANGE: &str = "uSNChanged";
-const PREFIX: &str = "pq1";
+pub(crate) const USN_CHANGED_ATTR: &str = "uSNChanged";
+const FENCE_PREFIX: &str = "pq1";
 pub(crate) const NO_SUCH_OBJECT: u32 = 32;
 pub(crate) const ENTRY_ALREADY_EXISTS: u32 = 68;
 
 struct LdapsContainer {
     realm: RealmId,
     dn: DistinguishedName,
-    pool: Arc<Pool>,
+    pool: Arc<LdapPool>,
 }
 
 /// Opens the container of one domain connection. Sends nothing yet.
@@ -53,10 +54,10 @@ pub fn open(
     realm: RealmId,
     connection: ConnectionId,
     settings: &LdapsSettings,
-    names: Arc<Names>,
+    names: Arc<DnsResolver>,
     bind_password: SecretString,
     dn: &DistinguishedName,
-) -> Result<Arc<dyn Container>, DirectoryError> {
+) -> Result<Arc<dyn StorageContainer>, DirectoryError> {
     let pool = pinned(connection, settings, names, bind_password)?;
     Ok(Arc::new(LdapsContainer { realm, dn: dn.clone(), pool }))
 }
@@ -65,42 +66,43 @@ pub fn open(
 pub(crate) fn pinned(
     connection: ConnectionId,
     settings: &LdapsSettings,
-    names: Arc<Names>,
+    names: Arc<DnsResolver>,
     bind_password: SecretString,
-) -> Result<Arc<Pool>, DirectoryError> {
-    let first = pool::servers(connection, settings)?.into_iter().find_map(Server::single);
+) -> Result<Arc<LdapPool>, DirectoryError> {
+    let first = pool::servers(connection, settings)?.into_iter().find_map(ServerEntry::single);
     let first = first.into_iter().collect();
     pool::open(
         connection,
         settings,
-        &Schema::ACTIVE_DIRECTORY,
+        &LdapSchema::ACTIVE_DIRECTORY,
         first,
-        ReadOnly::PassedOver,
+        ReadOnlyControllers::Skip,
         names,
         bind_password,
     )
 }
 
 #[async_trait]
-impl Container for LdapsContainer {
-    async fn read(&self) -> Result<Option<Held>, ContainerError> {
-        let read = self.pool.run("read container", Prefer::First, |lease| async move {
+impl StorageContainer for LdapsContainer {
+    async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
+        let read = self.pool.run("read container", ControllerPreference::First, |lease| async move {
             self.read_on(&lease.connection).await
         });
         Ok(read.await?)
     }
 
-    async fn mark(&self) -> Result<Mark, ContainerError> {
-        let read = self.pool.run("look at container", Prefer::First, |lease| async move {
-            let entry = lease.connection.read(self.dn.as_str(), filter::ANY, &[CHANGE]).await?;
-            Ok(Mark::of(&entry.map(|entry| (lease.dc().to_owned(), entry.number(CHANGE)))))
+    async fn mark(&self) -> Result<ChangeMarker, ContainerError> {
+        let read = self.pool.run("look at container", ControllerPreference::First, |lease| async move {
+            let entry =
+                lease.connection.read(self.dn.as_str(), filter::ANY_OBJECT, &[USN_CHANGED_ATTR]).await?;
+            Ok(ChangeMarker::of(&entry.map(|entry| (lease.dc().to_owned(), entry.number(USN_CHANGED_ATTR)))))
         });
         Ok(read.await?)
     }
 
     async fn remove(&self) -> Result<(), ContainerError> {
         self.read().await?;
-        let remove = self.pool.run("remove container", Prefer::First, |lease| async move {
+        let remove = self.pool.run("remove container", ControllerPreference::First, |lease| async move {
             gone(lease.connection.delete(self.dn.as_str()).await)
         });
         Ok(remove.await?)
@@ -108,7 +110,7 @@ impl Container for LdapsContainer {
 
     async fn swap(&self, seen: Option<Fence>, fence: Fence, document: &Blob) -> Result<(), ContainerError> {
         fence.may_replace(seen)?;
-        let swap = self.pool.run("write container", Prefer::First, |lease| async move {
+        let swap = self.pool.run("write container", ControllerPreference::First, |lease| async move {
             match seen {
                 Some(seen) => self.replace_on(&lease.connection, Some(seen), fence, document).await,
                 None => self.create_on(&lease.connection, fence, document).await,
@@ -119,30 +121,40 @@ impl Container for LdapsContainer {
 }
 
 impl LdapsContainer {
-    async fn read_on(&self, connection: &Connection) -> Result<Option<Held>, Fault> {
-        let Some(entry) = connection.read(self.dn.as_str(), filter::ANY, &[FENCE, DOCUMENT]).await? else {
+    async fn read_on(
+        &self,
+        connection: &LdapConnection,
+    ) -> Result<Option<ContainerContent>, LdapRequestError> {
+        let Some(entry) =
+            connection.read(self.dn.as_str(), filter::ANY_OBJECT, &[FENCE_ATTR, DOCUMENT_ATTR]).await?
+        else {
             return Ok(None);
         };
         // A document that an administrator has damaged counts as empty, so the mirror writes it again.
-        let document = Blob::from(chunks::join(&entry.values(DOCUMENT)).unwrap_or_default());
-        match entry.values(FENCE).as_slice() {
-            [] if entry.values(DOCUMENT).is_empty() => Ok(None),
-            [value] => {
-                decode(self.realm, value).map(|fence| Some(Held { fence, document })).map_err(Fault::Because)
-            }
-            _ => Err(Fault::Because(DirectoryReason::ForeignValue)),
+        let document = Blob::from(chunks::join(&entry.values(DOCUMENT_ATTR)).unwrap_or_default());
+        match entry.values(FENCE_ATTR).as_slice() {
+            [] if entry.values(DOCUMENT_ATTR).is_empty() => Ok(None),
+            [value] => decode(self.realm, value)
+                .map(|fence| Some(ContainerContent { fence, document }))
+                .map_err(LdapRequestError::Reason),
+            _ => Err(LdapRequestError::Reason(DirectoryErrorKind::ForeignValue)),
         }
     }
 
-    async fn create_on(&self, connection: &Connection, fence: Fence, document: &Blob) -> Result<(), Fault> {
+    async fn create_on(
+        &self,
+        connection: &LdapConnection,
+        fence: Fence,
+        document: &Blob,
+    ) -> Result<(), LdapRequestError> {
         let attributes = vec![
-            ("objectClass", vec![CLASS.as_bytes().to_vec()]),
-            (FENCE, vec![encode(self.realm, fence).into_bytes()]),
-            (DOCUMENT, values(document, fence)?),
+            ("objectClass", vec![OBJECT_CLASS.as_bytes().to_vec()]),
+            (FENCE_ATTR, vec![encode(self.realm, fence).into_bytes()]),
+            (DOCUMENT_ATTR, values(document, fence)?),
         ];
         match connection.add(self.dn.as_str(), attributes).await {
             // The object exists. If it has no fence yet, this modification sets one, and only one node succeeds.
-            Err(Fault::Refused(result)) if result.rc == ENTRY_ALREADY_EXISTS => {
+            Err(LdapRequestError::Refused(result)) if result.rc == ENTRY_ALREADY_EXISTS => {
                 self.replace_on(connection, None, fence, document).await
             }
             outcome => outcome,
@@ -151,47 +163,48 @@ impl LdapsContainer {
 
     async fn replace_on(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         seen: Option<Fence>,
         fence: Fence,
         document: &Blob,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), LdapRequestError> {
         let value = |fence| encode(self.realm, fence).into_bytes();
-        let mut changes: Vec<_> = seen.map(|seen| Change::Delete(FENCE, value(seen))).into_iter().collect();
-        changes.push(Change::Add(FENCE, value(fence)));
-        changes.push(Change::SetAll(DOCUMENT, values(document, fence)?));
+        let mut changes: Vec<_> =
+            seen.map(|seen| AttributeChange::Delete(FENCE_ATTR, value(seen))).into_iter().collect();
+        changes.push(AttributeChange::Add(FENCE_ATTR, value(fence)));
+        changes.push(AttributeChange::SetAll(DOCUMENT_ATTR, values(document, fence)?));
         match connection.modify(self.dn.as_str(), changes, Vec::new()).await {
-            Err(Fault::Refused(result)) if result.rc == NO_SUCH_OBJECT => {
-                Err(Fault::Because(DirectoryReason::Changed))
+            Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => {
+                Err(LdapRequestError::Reason(DirectoryErrorKind::Changed))
             }
             outcome => outcome,
         }
     }
 }
 
-fn values(document: &Blob, fence: Fence) -> Result<Vec<Vec<u8>>, Fault> {
+fn values(document: &Blob, fence: Fence) -> Result<Vec<Vec<u8>>, LdapRequestError> {
     chunks::split(document.as_bytes(), fence)
-        .map_err(|chunks::TooLarge| Fault::Because(DirectoryReason::TooLarge))
+        .map_err(|chunks::DocumentTooLargeError| LdapRequestError::Reason(DirectoryErrorKind::TooLarge))
 }
 
 /// The result of a deletion. An object that is already gone is no failure.
-pub(crate) fn gone(deleted: Result<(), Fault>) -> Result<(), Fault> {
+pub(crate) fn gone(deleted: Result<(), LdapRequestError>) -> Result<(), LdapRequestError> {
     match deleted {
-        Err(Fault::Refused(result)) if result.rc == NO_SUCH_OBJECT => Ok(()),
+        Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => Ok(()),
         outcome => outcome,
     }
 }
 
 /// Writes the fence as text for the directory.
 pub(crate) fn encode(realm: RealmId, fence: Fence) -> String {
-    format!("{PREFIX} {realm} {fence}")
+    format!("{FENCE_PREFIX} {realm} {fence}")
 }
 
 /// Reads the text of [`encode`]. A value of another realm or program is foreign.
-pub(crate) fn decode(realm: RealmId, value: &[u8]) -> Result<Fence, DirectoryReason> {
-    let own = format!("{PREFIX} {realm} ");
+pub(crate) fn decode(realm: RealmId, value: &[u8]) -> Result<Fence, DirectoryErrorKind> {
+    let own = format!("{FENCE_PREFIX} {realm} ");
     let text = std::str::from_utf8(value).ok().and_then(|text| text.strip_prefix(&own));
-    text.and_then(|fence| fence.parse().ok()).ok_or(DirectoryReason::ForeignValue)
+    text.and_then(|fence| fence.parse().ok()).ok_or(DirectoryErrorKind::ForeignValue)
 }
 
 #[cfg(test)]
@@ -207,7 +220,7 @@ mod tests {
         assert_eq!(value, "pq1 00000000-0000-0000-0000-000000000007 3.141");
         assert_eq!(decode(REALM, value.as_bytes()), Ok(Fence { term: 3, index: 141 }));
         let other = RealmId(uuid::Uuid::from_u128(8));
-        assert_eq!(decode(other, value.as_bytes()), Err(DirectoryReason::ForeignValue));
+        assert_eq!(decode(other, value.as_bytes()), Err(DirectoryErrorKind::ForeignValue));
     }
 
     proptest! {

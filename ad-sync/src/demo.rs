@@ -13,38 +13,39 @@ mod store;
 
 pub use container::DemoContainer;
 pub use seed::{
-    ADMINISTRATORS, BASE, GROUPS, HELPDESK, PEOPLE, Person, STRICT_MIN_LENGTH, Seed, USERS, seed,
+    ADMIN_GROUP, BASE_DN, DemoSeed, GROUPS_OU, HELPDESK_GROUP, STRICT_MIN_LENGTH, SeedUser, USERS_GROUP,
+    USERS_OU, seed,
 };
 
-use account::Verdict;
+use account::LogonOutcome;
 use async_trait::async_trait;
-use domain::{Domain, User};
+use domain::{DemoDomain, DemoUser};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::DomainLockout;
 use passquorum_domain::directory::{
     DistinguishedName, DomainPasswordRules, ListedUser, LoginName, ObjectGuid, PersonQuery, UserRecord,
     UserRef, implicit_upn,
 };
-use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
-use passquorum_domain::policy::scope::Belonging;
+use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
+use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::{
-    Candidate, Clock, Directory, DirectoryError, DirectoryReason, Found, HavingProfile, Listing, ObjectQuery,
-    PasswordCheck, ResetOptions, UserPages,
+    Clock, Directory, DirectoryError, DirectoryErrorKind, ObjectQuery, PasswordCheck, ProfileFilter,
+    ResetOptions, UserCandidate, UserFilter, UserLookup, UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
 use std::path::PathBuf;
 use std::sync::Arc;
-use store::{Store, StoreError};
+use store::{DemoStore, DemoStoreError};
 
 /// The name that stands for a domain controller's.
-const DC: &str = "demo";
+const DC_NAME: &str = "demo";
 
 /// The directory in one file. Clones share it, and so do other processes.
 #[derive(Clone)]
 pub struct DemoDirectory {
     connection: ConnectionId,
-    store: Arc<Store>,
+    store: Arc<DemoStore>,
     clock: Arc<dyn Clock>,
 }
 
@@ -62,7 +63,7 @@ impl DemoDirectory {
         connection: ConnectionId,
         clock: Arc<dyn Clock>,
     ) -> Self {
-        Self { connection, store: Arc::new(Store::new(path.into())), clock }
+        Self { connection, store: Arc::new(DemoStore::new(path.into())), clock }
     }
 
     /// Runs one operation with exclusive access to the domain, on a blocking thread. Saves the changes if the operation
@@ -70,25 +71,25 @@ impl DemoDirectory {
     async fn run<T: Send + 'static>(
         &self,
         operation: &'static str,
-        act: impl FnOnce(&mut Domain, Timestamp) -> Result<T, DirectoryReason> + Send + 'static,
+        act: impl FnOnce(&mut DemoDomain, Timestamp) -> Result<T, DirectoryErrorKind> + Send + 'static,
     ) -> Result<T, DirectoryError> {
         let store = Arc::clone(&self.store);
         let clock = Arc::clone(&self.clock);
         let work = move || store.transact(|domain| act(domain, clock.now()));
-        let failed = |reason| crate::error::because(DC, operation, reason);
+        let failed = |reason| crate::error::because(DC_NAME, operation, reason);
         match tokio::task::spawn_blocking(work).await {
             Ok(Ok(outcome)) => {
                 outcome.map_err(|reason| DirectoryError { ad_code: win32(reason), ..failed(reason) })
             }
-            Ok(Err(StoreError::NotDone(problem))) => {
+            Ok(Err(DemoStoreError::NotDone(problem))) => {
                 tracing::warn!(%problem, operation, "the demonstration directory cannot be used");
-                Err(failed(DirectoryReason::Unreachable))
+                Err(failed(DirectoryErrorKind::Unreachable))
             }
-            Ok(Err(StoreError::Unknown(problem))) => {
+            Ok(Err(DemoStoreError::Unknown(problem))) => {
                 tracing::warn!(%problem, operation, "the demonstration directory may have lost a change");
-                Err(failed(DirectoryReason::NoAnswer))
+                Err(failed(DirectoryErrorKind::NoResponse))
             }
-            Err(_) => Err(failed(DirectoryReason::NoAnswer)),
+            Err(_) => Err(failed(DirectoryErrorKind::NoResponse)),
         }
     }
 
@@ -97,35 +98,37 @@ impl DemoDirectory {
         &self,
         operation: &'static str,
         user: ObjectGuid,
-        act: impl FnOnce(&mut User, &domain::Rules, Timestamp) -> Result<T, DirectoryReason> + Send + 'static,
+        act: impl FnOnce(&mut DemoUser, &domain::DemoPolicy, Timestamp) -> Result<T, DirectoryErrorKind>
+        + Send
+        + 'static,
     ) -> Result<T, DirectoryError> {
         self.run(operation, move |domain, now| {
-            let Domain { rules, users, .. } = domain;
+            let DemoDomain { rules, users, .. } = domain;
             let user = users.iter_mut().find(|known| known.guid() == user);
-            act(user.ok_or(DirectoryReason::NotFound)?, rules, now)
+            act(user.ok_or(DirectoryErrorKind::NotFound)?, rules, now)
         })
         .await
     }
 
     fn reference(connection: ConnectionId, guid: ObjectGuid) -> UserRef {
-        UserRef { connection, guid, dc: DC.to_owned() }
+        UserRef { connection, guid, dc: DC_NAME.to_owned() }
     }
 }
 
 /// The code that Active Directory returns for this reason.
-fn win32(reason: DirectoryReason) -> Option<u32> {
+fn win32(reason: DirectoryErrorKind) -> Option<u32> {
     match reason {
-        DirectoryReason::PasswordPolicy => Some(0x52D),
-        DirectoryReason::WrongPassword => Some(0x56),
-        DirectoryReason::AccountLocked => Some(0x775),
-        DirectoryReason::AccessDenied => Some(50),
+        DirectoryErrorKind::PasswordPolicy => Some(0x52D),
+        DirectoryErrorKind::WrongPassword => Some(0x56),
+        DirectoryErrorKind::AccountLocked => Some(0x775),
+        DirectoryErrorKind::AccessDenied => Some(50),
         _ => None,
     }
 }
 
 #[async_trait]
 impl Directory for DemoDirectory {
-    async fn find(&self, name: &LoginName) -> Result<Found, DirectoryError> {
+    async fn find(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
         let name = name.clone();
         let connection = self.connection;
         self.run("find user", move |domain, now| {
@@ -136,12 +139,12 @@ impl Directory for DemoDirectory {
                 |user| implicit_upn(&user.account, &user.dn),
             );
             Ok(match owners.as_slice() {
-                [] => Found::Nobody,
+                [] => UserLookup::NotFound,
                 [user] => {
                     let reference = Self::reference(connection, user.guid());
-                    Found::One(Box::new(user.record(reference, &domain.rules, now)))
+                    UserLookup::One(Box::new(user.record(reference, &domain.rules, now)))
                 }
-                _ => Found::Several,
+                _ => UserLookup::Ambiguous,
             })
         })
         .await
@@ -152,13 +155,13 @@ impl Directory for DemoDirectory {
         query: &PersonQuery,
         shown: &[&'static str],
         most: u32,
-    ) -> Result<Vec<Candidate>, DirectoryError> {
+    ) -> Result<Vec<UserCandidate>, DirectoryError> {
         let query = query.clone();
         let shown = shown.to_vec();
         let connection = self.connection;
         self.run("search users", move |domain, now| {
-            let means = |user: &&User| query.matches(|attribute| user.value(attribute));
-            let candidate = |user: &User| Candidate {
+            let means = |user: &&DemoUser| query.matches(|attribute| user.value(attribute));
+            let candidate = |user: &DemoUser| UserCandidate {
                 record: user.record(Self::reference(connection, user.guid()), &domain.rules, now),
                 shown: shown.iter().filter_map(|name| user.value(name)).map(str::to_owned).collect(),
             };
@@ -178,14 +181,14 @@ impl Directory for DemoDirectory {
         user: &UserRecord,
         groups: &[DistinguishedName],
         containers: &[DistinguishedName],
-    ) -> Result<Belonging, DirectoryError> {
+    ) -> Result<ScopeMemberships, DirectoryError> {
         let user = user.clone();
         let groups = groups.to_vec();
         let containers = containers.to_vec();
         self.run("read groups", move |domain, _| {
             let known = domain.users.iter().find(|known| known.guid() == user.user.guid);
-            let own = domain.groups_of(known.ok_or(DirectoryReason::NotFound)?);
-            let mut belonging = Belonging::default();
+            let own = domain.groups_of(known.ok_or(DirectoryErrorKind::NotFound)?);
+            let mut belonging = ScopeMemberships::default();
             for group in &groups {
                 belonging.add(group, domain.group(group).map(|known| own.contains(&known)));
             }
@@ -263,15 +266,17 @@ impl Directory for DemoDirectory {
                 // The outer result is a success even when the old password is wrong, so that the domain's file keeps
                 // the count of wrong passwords.
                 Ok(match user.try_password(&old, rules, now) {
-                    Verdict::Right => user.set_password(&new, rules, now).map(|()| user.must_change = false),
-                    Verdict::Wrong => Err(DirectoryReason::WrongPassword),
-                    Verdict::Locked => Err(DirectoryReason::AccountLocked),
+                    LogonOutcome::Correct => {
+                        user.set_password(&new, rules, now).map(|()| user.must_change = false)
+                    }
+                    LogonOutcome::Wrong => Err(DirectoryErrorKind::WrongPassword),
+                    LogonOutcome::Locked => Err(DirectoryErrorKind::AccountLocked),
                 })
             })
             .await?;
         outcome.map_err(|reason| DirectoryError {
             ad_code: win32(reason),
-            ..crate::error::because(DC, "change password", reason)
+            ..crate::error::because(DC_NAME, "change password", reason)
         })
     }
 
@@ -309,20 +314,20 @@ impl Directory for DemoDirectory {
     }
 
     async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
-        self.run("read password rules", |Domain { rules, .. }, _| {
+        self.run("read password rules", |DemoDomain { rules, .. }, _| {
             Ok(Some(DomainLockout { threshold: rules.lockout_threshold, window: rules.lockout_window }))
         })
         .await
     }
 
-    async fn read_profile(&self, user: &UserRef) -> Result<HeldProfile, DirectoryError> {
+    async fn read_profile(&self, user: &UserRef) -> Result<DirectoryProfile, DirectoryError> {
         self.on_user("read profile", user.guid, |user, _, _| Ok(user.held_profile())).await
     }
 
     async fn write_profile(
         &self,
         user: &UserRef,
-        expected: &HeldProfile,
+        expected: &DirectoryProfile,
         new: Option<&ProfileValue>,
     ) -> Result<(), DirectoryError> {
         let expected = expected.clone();
@@ -332,7 +337,7 @@ impl Directory for DemoDirectory {
             let held = user.held_profile();
             let moved_on = new.is_some() && held.next.version != expected.next.version;
             if held.value != expected.value || moved_on {
-                return Err(DirectoryReason::Changed);
+                return Err(DirectoryErrorKind::Changed);
             }
             user.put_profile(new);
             Ok(())
@@ -340,29 +345,31 @@ impl Directory for DemoDirectory {
         .await
     }
 
-    async fn list(&self, listing: &Listing) -> Result<Box<dyn UserPages>, DirectoryError> {
+    async fn list(&self, listing: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
         let listing = listing.clone();
         let connection = self.connection;
         let users = self.run("list users", move |domain, _| {
             let group = match &listing.member_of {
-                Some(group) => Some(domain.group(group).ok_or(DirectoryReason::NotFound)?),
+                Some(group) => Some(domain.group(group).ok_or(DirectoryErrorKind::NotFound)?),
                 None => None,
             };
-            let is_meant = |user: &&User| {
+            let is_meant = |user: &&DemoUser| {
                 // This directory has no values of other programs.
                 listing.foreign_in.is_none()
                     && listing.below.as_ref().is_none_or(|below| user.dn.is_within(below))
                     && group.as_ref().is_none_or(|group| domain.groups_of(user).contains(group))
                     && match listing.profile {
-                        HavingProfile::OrNot => true,
-                        HavingProfile::Anywhere | HavingProfile::InPresentAttribute => user.profile.is_some(),
-                        HavingProfile::InFormerAttribute => false,
-                        HavingProfile::MadeUnderOthers(digest) => {
+                        ProfileFilter::Any => true,
+                        ProfileFilter::InEitherAttribute | ProfileFilter::InCurrentAttribute => {
+                            user.profile.is_some()
+                        }
+                        ProfileFilter::InFormerAttribute => false,
+                        ProfileFilter::DigestOtherThan(digest) => {
                             user.profile_digest.is_some_and(|made| made != digest)
                         }
                     }
             };
-            let listed = |user: &User| ListedUser {
+            let listed = |user: &DemoUser| ListedUser {
                 user: Self::reference(connection, user.guid()),
                 dn: user.dn.clone(),
                 account: user.account.clone(),

@@ -2,14 +2,14 @@
 //!
 //! Invariant: it never binds. Certificates are not verified here, so an administrator has to confirm what it finds.
 
-use crate::connection::names::Names;
+use crate::connection::dns::DnsResolver;
 use crate::connection::tls::{self, PresentedChain};
-use crate::connection::{ConnectFault, Connection};
+use crate::connection::{LdapConnectError, LdapConnection};
 use crate::error;
 use futures::future::join_all;
-use passquorum_domain::directory::{Address, DirectoryKind, DistinguishedName};
+use passquorum_domain::directory::{ControllerAddress, DirectoryKind, DistinguishedName};
 use passquorum_domain::ports::discovery::{DiscoveredController, DiscoveredDomain};
-use passquorum_domain::ports::{DirectoryError, DirectoryReason};
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind};
 use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,7 +20,10 @@ const DNS_TIMEOUT: Duration = Duration::from_secs(4);
 ///
 /// # Errors
 /// No controller answers.
-pub async fn discover(names: &Names, name: &Address) -> Result<DiscoveredDomain, DirectoryError> {
+pub async fn discover(
+    names: &DnsResolver,
+    name: &ControllerAddress,
+) -> Result<DiscoveredDomain, DirectoryError> {
     let listed = async |domain: &str| match name.host().parse::<IpAddr>() {
         Ok(_) => Vec::new(),
         Err(_) => {
@@ -43,7 +46,7 @@ pub async fn discover(names: &Names, name: &Address) -> Result<DiscoveredDomain,
     let mut found = answers.iter().flatten().peekable();
     let Some((base, _)) = found.peek().copied() else {
         let first = answers.iter().find_map(|answer| answer.as_ref().err()).cloned();
-        return Err(first.unwrap_or_else(|| failed(name, DirectoryReason::Unreachable)));
+        return Err(first.unwrap_or_else(|| failed(name, DirectoryErrorKind::Unreachable)));
     };
     let controllers =
         found.filter(|(own, _)| own == base).map(|(_, controller)| controller.clone()).collect();
@@ -52,20 +55,23 @@ pub async fn discover(names: &Names, name: &Address) -> Result<DiscoveredDomain,
 }
 
 async fn ask(
-    names: &Names,
-    address: &Address,
+    names: &DnsResolver,
+    address: &ControllerAddress,
 ) -> Result<((DirectoryKind, DistinguishedName), DiscoveredController), DirectoryError> {
     let presented = PresentedChain::default();
     let config = tls::unverified_config(Arc::clone(&presented))
-        .map_err(|_| failed(address, DirectoryReason::NoTls))?;
-    let (kind, base) = Connection::describe(address, names, &config).await.map_err(|fault| match fault {
-        ConnectFault::NoTls(_) => failed(address, DirectoryReason::NoTls),
-        ConnectFault::Untrusted(reason, _) | ConnectFault::Unsuitable(reason) => failed(address, reason),
-        ConnectFault::Unreachable(_) | ConnectFault::BindRefused(_) => {
-            failed(address, DirectoryReason::Unreachable)
-        }
-    })?;
-    let base = DistinguishedName::parse(&base).map_err(|_| failed(address, DirectoryReason::Refused))?;
+        .map_err(|_| failed(address, DirectoryErrorKind::NoTls))?;
+    let (kind, base) =
+        LdapConnection::describe(address, names, &config).await.map_err(|fault| match fault {
+            LdapConnectError::NoTls(_) => failed(address, DirectoryErrorKind::NoTls),
+            LdapConnectError::Untrusted(reason, _) | LdapConnectError::Unsuitable(reason) => {
+                failed(address, reason)
+            }
+            LdapConnectError::Unreachable(_) | LdapConnectError::BindRefused(_) => {
+                failed(address, DirectoryErrorKind::Unreachable)
+            }
+        })?;
+    let base = DistinguishedName::parse(&base).map_err(|_| failed(address, DirectoryErrorKind::Refused))?;
     let chain = presented.get().cloned().unwrap_or_default();
     let own = chain.first().zip(base.dns_domain());
     let is_certified_for_domain = own.is_some_and(|(own, domain)| tls::is_certified_for(own, &domain));
@@ -75,6 +81,6 @@ async fn ask(
     ))
 }
 
-fn failed(address: &Address, reason: DirectoryReason) -> DirectoryError {
+fn failed(address: &ControllerAddress, reason: DirectoryErrorKind) -> DirectoryError {
     error::because(&address.to_string(), "discover", reason)
 }

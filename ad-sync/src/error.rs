@@ -1,21 +1,23 @@
-//! Translates the answers of a domain controller into `DirectoryReason`, code and retry class. The input is the LDAP
+//! Translates the answers of a domain controller into `DirectoryErrorKind`, code and retry class. The input is the LDAP
 //! result code (RFC 4511, appendix A) and the Win32 error (MS-ERREF 2.2) with which Active Directory begins its
 //! message.
 
 use ldap3::LdapResult;
-use passquorum_domain::ports::{BarredReason, DirectoryError, DirectoryReason, PasswordCheck, Retry};
+use passquorum_domain::ports::{
+    BarredReason, DirectoryError, DirectoryErrorKind, PasswordCheck, RetrySafety,
+};
 
 /// Why a request on one connection failed.
 #[derive(Debug)]
-pub(crate) enum Fault {
+pub(crate) enum LdapRequestError {
     /// No answer came, and the request cannot have changed anything. The caller may try another controller.
     NotDone,
     /// No answer came to a request that changes something, so the change may have happened.
-    NoAnswer,
+    NoResponse,
     /// The controller refused the request.
     Refused(LdapResult),
     /// This program refused the request, for this reason.
-    Because(DirectoryReason),
+    Reason(DirectoryErrorKind),
 }
 
 /// The LDAP result codes that this module distinguishes.
@@ -31,26 +33,26 @@ mod ldap_code {
 }
 
 /// The error for a reason that this program or the network gave.
-pub(crate) fn because(dc: &str, operation: &'static str, reason: DirectoryReason) -> DirectoryError {
+pub(crate) fn because(dc: &str, operation: &'static str, reason: DirectoryErrorKind) -> DirectoryError {
     let retry = match reason {
-        DirectoryReason::Unreachable
-        | DirectoryReason::NoTls
-        | DirectoryReason::NoStartTls
-        | DirectoryReason::OtherKind(_)
-        | DirectoryReason::ReadOnly => Retry::Safe,
-        DirectoryReason::NoAnswer => Retry::Unknown,
-        _ => Retry::Pointless,
+        DirectoryErrorKind::Unreachable
+        | DirectoryErrorKind::NoTls
+        | DirectoryErrorKind::NoStartTls
+        | DirectoryErrorKind::KindMismatch(_)
+        | DirectoryErrorKind::ReadOnly => RetrySafety::Safe,
+        DirectoryErrorKind::NoResponse => RetrySafety::Unknown,
+        _ => RetrySafety::Pointless,
     };
     DirectoryError { dc: dc.to_owned(), operation, reason, ad_code: None, retry }
 }
 
 /// The error for a failed request.
-pub(crate) fn of_fault(dc: &str, operation: &'static str, fault: Fault) -> DirectoryError {
+pub(crate) fn of_fault(dc: &str, operation: &'static str, fault: LdapRequestError) -> DirectoryError {
     match fault {
-        Fault::Refused(result) => refused(dc, operation, &result),
-        Fault::Because(reason) => because(dc, operation, reason),
-        Fault::NoAnswer => because(dc, operation, DirectoryReason::NoAnswer),
-        Fault::NotDone => because(dc, operation, DirectoryReason::Unreachable),
+        LdapRequestError::Refused(result) => refused(dc, operation, &result),
+        LdapRequestError::Reason(reason) => because(dc, operation, reason),
+        LdapRequestError::NoResponse => because(dc, operation, DirectoryErrorKind::NoResponse),
+        LdapRequestError::NotDone => because(dc, operation, DirectoryErrorKind::Unreachable),
     }
 }
 
@@ -58,8 +60,8 @@ pub(crate) fn of_fault(dc: &str, operation: &'static str, fault: Fault) -> Direc
 pub(crate) fn refused(dc: &str, operation: &'static str, result: &LdapResult) -> DirectoryError {
     let win32 = win32_code(&result.text);
     let retry = match result.rc {
-        ldap_code::BUSY | ldap_code::UNAVAILABLE => Retry::Safe,
-        _ => Retry::Pointless,
+        ldap_code::BUSY | ldap_code::UNAVAILABLE => RetrySafety::Safe,
+        _ => RetrySafety::Pointless,
     };
     DirectoryError {
         dc: dc.to_owned(),
@@ -75,28 +77,28 @@ pub(crate) fn bind_refused(dc: &str, operation: &'static str, result: &LdapResul
     let ad_code = Some(bind_code(&result.text).unwrap_or(result.rc));
     match result.rc {
         ldap_code::BUSY | ldap_code::UNAVAILABLE => {
-            DirectoryError { ad_code, ..because(dc, operation, DirectoryReason::Unreachable) }
+            DirectoryError { ad_code, ..because(dc, operation, DirectoryErrorKind::Unreachable) }
         }
-        _ => DirectoryError { ad_code, ..because(dc, operation, DirectoryReason::BindRefused) },
+        _ => DirectoryError { ad_code, ..because(dc, operation, DirectoryErrorKind::BindRefused) },
     }
 }
 
-fn reason(ldap: u32, win32: Option<u32>) -> DirectoryReason {
+fn reason(ldap: u32, win32: Option<u32>) -> DirectoryErrorKind {
     match (ldap, win32) {
-        (_, Some(0x52D)) => DirectoryReason::PasswordPolicy,
-        (_, Some(0x56)) => DirectoryReason::WrongPassword,
-        (_, Some(0x775)) => DirectoryReason::AccountLocked,
-        (_, Some(0x533)) => DirectoryReason::AccountDisabled,
-        (_, Some(0x701)) => DirectoryReason::AccountExpired,
+        (_, Some(0x52D)) => DirectoryErrorKind::PasswordPolicy,
+        (_, Some(0x56)) => DirectoryErrorKind::WrongPassword,
+        (_, Some(0x775)) => DirectoryErrorKind::AccountLocked,
+        (_, Some(0x533)) => DirectoryErrorKind::AccountDisabled,
+        (_, Some(0x701)) => DirectoryErrorKind::AccountExpired,
         // ERROR_DS_RANGE_CONSTRAINT
-        (_, Some(0x2082)) | (ldap_code::ADMIN_LIMIT_EXCEEDED, _) => DirectoryReason::TooLarge,
+        (_, Some(0x2082)) | (ldap_code::ADMIN_LIMIT_EXCEEDED, _) => DirectoryErrorKind::TooLarge,
         // ERROR_DS_SINGLE_VALUE_CONSTRAINT: another writer has set a value first.
         (_, Some(0x2081)) | (ldap_code::NO_SUCH_ATTRIBUTE | ldap_code::ATTRIBUTE_OR_VALUE_EXISTS, _) => {
-            DirectoryReason::Changed
+            DirectoryErrorKind::Changed
         }
-        (ldap_code::INSUFFICIENT_ACCESS_RIGHTS, _) => DirectoryReason::AccessDenied,
-        (ldap_code::NO_SUCH_OBJECT, _) => DirectoryReason::NotFound,
-        _ => DirectoryReason::Refused,
+        (ldap_code::INSUFFICIENT_ACCESS_RIGHTS, _) => DirectoryErrorKind::AccessDenied,
+        (ldap_code::NO_SUCH_OBJECT, _) => DirectoryErrorKind::NotFound,
+        _ => DirectoryErrorKind::Refused,
     }
 }
 
@@ -183,9 +185,9 @@ mod tests {
             let error = refused("dc1", "reset password", &answer(rc, text));
             assert_eq!(format!("{:?}", error.reason), reason, "{rc} {text}");
             assert_eq!(error.ad_code, Some(code), "{rc} {text}");
-            assert_eq!(error.retry, Retry::Pointless);
+            assert_eq!(error.retry, RetrySafety::Pointless);
         }
-        assert_eq!(refused("dc1", "find", &answer(51, "")).retry, Retry::Safe);
+        assert_eq!(refused("dc1", "find", &answer(51, "")).retry, RetrySafety::Safe);
     }
 
     #[test]
@@ -215,10 +217,13 @@ mod tests {
 
     #[test]
     fn a_request_that_was_not_sent_is_safe_to_retry_and_one_without_an_answer_is_not() {
-        assert_eq!(because("", "find", DirectoryReason::Unreachable).retry, Retry::Safe);
-        assert_eq!(because("", "find", DirectoryReason::ReadOnly).retry, Retry::Safe);
-        assert_eq!(because("", "find", DirectoryReason::NoAnswer).retry, Retry::Unknown);
-        assert_eq!(because("", "find", DirectoryReason::UntrustedCertificate).retry, Retry::Pointless);
+        assert_eq!(because("", "find", DirectoryErrorKind::Unreachable).retry, RetrySafety::Safe);
+        assert_eq!(because("", "find", DirectoryErrorKind::ReadOnly).retry, RetrySafety::Safe);
+        assert_eq!(because("", "find", DirectoryErrorKind::NoResponse).retry, RetrySafety::Unknown);
+        assert_eq!(
+            because("", "find", DirectoryErrorKind::UntrustedCertificate).retry,
+            RetrySafety::Pointless
+        );
     }
 
     proptest! {

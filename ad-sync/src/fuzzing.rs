@@ -4,10 +4,10 @@
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
 use crate::connection::fuzzing::answered_with;
-use crate::connection::{Connection, ber};
-use crate::error::{self, Fault};
-use crate::kinds::active_directory::security::{self, CONTROL_ACCESS, Descriptor};
-use crate::users::dialect::{Dialect, Origin};
+use crate::connection::{LdapConnection, ber};
+use crate::error::{self, LdapRequestError};
+use crate::kinds::active_directory::security::{self, CONTROL_ACCESS, SecurityDescriptor};
+use crate::users::dialect::{LdapDialect, ResponseOrigin};
 use crate::users::profile::{self, ProfileAttributes};
 use crate::users::{find, scope, time};
 use crate::{container, kinds};
@@ -20,9 +20,9 @@ use std::sync::LazyLock;
 use tokio::runtime::{self, Runtime};
 use uuid::Uuid;
 
-const DOMAIN: &str = "DC=corp,DC=example";
-const GUID: ObjectGuid = ObjectGuid([1; 16]);
-const ORIGIN: Origin<'static> = Origin { connection: ConnectionId(Uuid::nil()), dc: "dc1" };
+const DOMAIN_DN: &str = "DC=corp,DC=example";
+const USER_GUID: ObjectGuid = ObjectGuid([1; 16]);
+const ORIGIN: ResponseOrigin<'static> = ResponseOrigin { connection: ConnectionId(Uuid::nil()), dc: "dc1" };
 
 static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
     let built = runtime::Builder::new_current_thread().enable_all().build();
@@ -33,12 +33,12 @@ static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
 /// value of each attribute that has a form of its own.
 pub fn ldap_answers(data: &[u8]) {
     let Some((task, answers)) = data.split_first() else { return };
-    if let Err(Fault::Refused(result)) = outcome(*task, answers) {
+    if let Err(LdapRequestError::Refused(result)) = outcome(*task, answers) {
         drop((error::refused("dc1", "any", &result), error::bind_refused("dc1", "bind", &result)));
         error::password_verdict(&result);
     }
     security::with_first_entry(answers, &[0; 8]);
-    if let Some(descriptor) = Descriptor::parse(answers) {
+    if let Some(descriptor) = SecurityDescriptor::parse(answers) {
         let everyone = BTreeSet::from([vec![1, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0]]);
         descriptor.grants(&everyone, CONTROL_ACCESS, &[Uuid::nil()], Uuid::nil());
     }
@@ -54,35 +54,42 @@ pub fn ldap_answers(data: &[u8]) {
     ber::policy_error(answers);
 }
 
-fn outcome(task: u8, answers: &[u8]) -> Result<(), Fault> {
+fn outcome(task: u8, answers: &[u8]) -> Result<(), LdapRequestError> {
     let dialect = kinds::of(DirectoryKind::ALL.get(usize::from(task / 64)).copied().unwrap_or_default());
     RUNTIME.block_on(async {
-        let connection =
-            answered_with(DOMAIN, dialect.schema(), answers.to_vec()).await.expect("local sockets connect");
+        let connection = answered_with(DOMAIN_DN, dialect.schema(), answers.to_vec())
+            .await
+            .expect("local sockets connect");
         ask(dialect, task, &connection).await
     })
 }
 
-async fn ask(dialect: &dyn Dialect, task: u8, connection: &Connection) -> Result<(), Fault> {
-    let dn = |first: &str| DistinguishedName::parse(&format!("{first},{DOMAIN}")).expect("it is a name");
+async fn ask(
+    dialect: &dyn LdapDialect,
+    task: u8,
+    connection: &LdapConnection,
+) -> Result<(), LdapRequestError> {
+    let dn = |first: &str| DistinguishedName::parse(&format!("{first},{DOMAIN_DN}")).expect("it is a name");
     match task % 7 {
         0 => {
             let name = LoginName::parse("alice@corp.example").expect("it is a name");
             find::find(dialect, connection, ORIGIN, &dn("OU=Staff"), &name).await.map(drop)
         }
         1 => {
-            let user = find::read(dialect, connection, ORIGIN, GUID).await?;
+            let user = find::read(dialect, connection, ORIGIN, USER_GUID).await?;
             scope::belonging(dialect, connection, &user, &[dn("CN=Served")], &[dn("OU=Staff")], &[])
                 .await
                 .map(drop)
         }
-        2 => dialect.rules(connection, GUID).await.map(drop),
-        3 => dialect.ages(connection, GUID).await.map(drop),
-        4 => profile::read(connection, GUID, &ProfileAttributes::new("comment", None)).await.map(drop),
-        5 => connection.search_all(DOMAIN, "(objectClass=*)", &["cn"]).await.map(drop),
+        2 => dialect.rules(connection, USER_GUID).await.map(drop),
+        3 => dialect.ages(connection, USER_GUID).await.map(drop),
+        4 => profile::read(connection, USER_GUID, &ProfileAttributes::new("comment", None)).await.map(drop),
+        5 => connection.search_all(DOMAIN_DN, "(objectClass=*)", &["cn"]).await.map(drop),
         _ => {
             let new = Password::parse("Any-Passw0rd".to_owned()).expect("it is a password");
-            dialect.reset(connection, GUID, &new, ResetOptions { unlock: true, must_change: false }).await
+            dialect
+                .reset(connection, USER_GUID, &new, ResetOptions { unlock: true, must_change: false })
+                .await
         }
     }
 }
@@ -120,7 +127,7 @@ mod tests {
             element(0x30, &[&text(name.as_bytes()), &element(0x31, &[&text(value)])])
         };
         let attributes: Vec<u8> = attributes.iter().flat_map(attribute).collect();
-        let dn = text(format!("CN=Alice,OU=Staff,{DOMAIN}").as_bytes());
+        let dn = text(format!("CN=Alice,OU=Staff,{DOMAIN_DN}").as_bytes());
         element(0x30, &[&[2, 1, id], &element(0x64, &[&dn, &element(0x30, &[&attributes])])])
     }
 

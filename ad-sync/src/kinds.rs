@@ -8,15 +8,15 @@ mod openldap;
 mod sampled_rights;
 mod standard;
 
-use crate::users::dialect::Dialect;
+use crate::users::dialect::LdapDialect;
 use passquorum_domain::directory::DirectoryKind;
-use standard::Standard;
+use standard::StandardDialect;
 
-pub(crate) fn of(kind: DirectoryKind) -> &'static dyn Dialect {
+pub(crate) fn of(kind: DirectoryKind) -> &'static dyn LdapDialect {
     match kind {
         DirectoryKind::ActiveDirectory => &active_directory::ActiveDirectory,
-        DirectoryKind::Openldap => &Standard(&openldap::Openldap),
-        DirectoryKind::Ds389 => &Standard(&ds389::Ds389),
+        DirectoryKind::Openldap => &StandardDialect(&openldap::OpenLdap),
+        DirectoryKind::Ds389 => &StandardDialect(&ds389::Ds389),
         DirectoryKind::AdLds => &ad_lds::AdLds,
     }
 }

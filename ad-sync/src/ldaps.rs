@@ -4,13 +4,13 @@
 pub mod controllers;
 mod push;
 
-use crate::connection::names::Names;
-use crate::error::{self, Fault};
+use crate::connection::dns::DnsResolver;
+use crate::error::{self, LdapRequestError};
 use crate::kinds::{self, active_directory::computers};
-use crate::ldaps::push::{Changed, Pushes};
-use crate::pool::{self, ControllerLease, Pool, Prefer, ReadOnly};
-use crate::users::dialect::{Dialect, Origin, RightsQuestion};
-use crate::users::list::List;
+use crate::ldaps::push::{ChangePusher, PushKind};
+use crate::pool::{self, ControllerLease, ControllerPreference, LdapPool, ReadOnlyControllers};
+use crate::users::dialect::{LdapDialect, ResponseOrigin, RightsCheckParams};
+use crate::users::list::UserCursor;
 use crate::users::profile::ProfileAttributes;
 use crate::users::{find, objects, profile, scope, versions};
 use async_trait::async_trait;
@@ -19,33 +19,33 @@ use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::config::connected_systems::IdentifyingAttribute;
 use passquorum_domain::directory::{AccountUse, DomainLockout};
 use passquorum_domain::directory::{
-    AdSite, ClientController, Computer, ComputerName, DistinguishedName, DomainPasswordAges,
-    DomainPasswordRules, ListedUser, LoginName, PersonQuery, Server, UserRecord, UserRef,
+    AdSite, ClientController, ComputerAccount, ComputerName, DistinguishedName, DomainPasswordAges,
+    DomainPasswordRules, ListedUser, LoginName, PersonQuery, ServerEntry, UserRecord, UserRef,
 };
-use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
-use passquorum_domain::policy::scope::Belonging;
+use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
+use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::{
-    Candidate, CheckOutcome, ControllerCheck, Directory, DirectoryError, DirectoryReason, Found, Listing,
-    ObjectQuery, PasswordCheck, PasswordOwner, PushReport, ResetOptions, RightsAsked, RightsReport,
-    UserPages,
+    CheckOutcome, ControllerCheck, Directory, DirectoryError, DirectoryErrorKind, ObjectQuery, PasswordCheck,
+    PasswordOwner, PushReport, ResetOptions, RightsQuery, RightsReport, UserCandidate, UserFilter,
+    UserLookup, UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_rules::facts::Attribute;
+use passquorum_rules::context::AttributeName;
 use secrecy::SecretString;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-struct Ldaps {
-    dialect: &'static dyn Dialect,
+struct LdapsDirectory {
+    dialect: &'static dyn LdapDialect,
     connection: ConnectionId,
     base: DistinguishedName,
     attributes: ProfileAttributes,
-    pool: Arc<Pool>,
+    pool: Arc<LdapPool>,
     protected: Vec<DistinguishedName>,
     push_sites: Vec<AdSite>,
-    pushes: Option<Arc<Pushes>>,
+    pushes: Option<Arc<ChangePusher>>,
 }
 
 /// Opens the directory of one domain connection. Sends nothing yet.
@@ -59,7 +59,7 @@ struct Ldaps {
 pub fn open(
     connection: ConnectionId,
     settings: &LdapsSettings,
-    names: Arc<Names>,
+    names: Arc<DnsResolver>,
     bind_password: SecretString,
     attributes: ProfileAttributes,
 ) -> Result<Arc<dyn Directory>, DirectoryError> {
@@ -75,19 +75,28 @@ pub fn open(
             bind_password.clone(),
         )
     };
-    let own = open(pool::servers(connection, settings)?, ReadOnly::PassedOver)?;
+    let own = open(pool::servers(connection, settings)?, ReadOnlyControllers::Skip)?;
     let pushes = match (settings.push_sites.as_slice(), settings.base.dns_domain()) {
         ([], _) | (_, None) => None,
         (sites, Some(domain)) => {
-            let of = |site: &AdSite| Server::InSite { domain: domain.clone(), site: site.clone() };
-            let targets = open(sites.iter().map(of).collect(), ReadOnly::Taken)?;
-            Some(Pushes::new(Arc::clone(&own), targets))
+            let of = |site: &AdSite| ServerEntry::InSite { domain: domain.clone(), site: site.clone() };
+            let targets = open(sites.iter().map(of).collect(), ReadOnlyControllers::Include)?;
+            Some(ChangePusher::new(Arc::clone(&own), targets))
         }
     };
     let base = settings.base.clone();
     let push_sites = settings.push_sites.clone();
     let protected = settings.protected_groups.clone();
-    Ok(Arc::new(Ldaps { dialect, connection, base, protected, attributes, pool: own, push_sites, pushes }))
+    Ok(Arc::new(LdapsDirectory {
+        dialect,
+        connection,
+        base,
+        protected,
+        attributes,
+        pool: own,
+        push_sites,
+        pushes,
+    }))
 }
 
 /// The directory on the controllers of this pool, without pushes.
@@ -95,24 +104,33 @@ pub(crate) fn over(
     connection: ConnectionId,
     settings: &LdapsSettings,
     attributes: ProfileAttributes,
-    pool: Arc<Pool>,
+    pool: Arc<LdapPool>,
 ) -> impl Directory + use<> {
     let dialect = kinds::of(settings.kind);
     let base = settings.base.clone();
     let protected = settings.protected_groups.clone();
-    Ldaps { dialect, connection, base, protected, attributes, pool, push_sites: Vec::new(), pushes: None }
+    LdapsDirectory {
+        dialect,
+        connection,
+        base,
+        protected,
+        attributes,
+        pool,
+        push_sites: Vec::new(),
+        pushes: None,
+    }
 }
 
 /// A list of users. All its pages come over the connection on which it began.
-struct Pages {
+struct LdapsUserPages {
     connection: ConnectionId,
     dc: String,
-    list: List,
+    list: UserCursor,
     first: Option<Vec<ListedUser>>,
 }
 
 #[async_trait]
-impl UserPages for Pages {
+impl UserPages for LdapsUserPages {
     async fn next(&mut self) -> Result<Option<Vec<ListedUser>>, DirectoryError> {
         if let Some(first) = self.first.take() {
             return Ok(Some(first));
@@ -122,21 +140,21 @@ impl UserPages for Pages {
     }
 }
 
-impl Ldaps {
+impl LdapsDirectory {
     /// Changes a user, then pushes the change from the controller that made it.
     async fn change<'a, F, Fut>(
         &'a self,
         operation: &'static str,
         user: &UserRef,
-        changed: Changed,
+        changed: PushKind,
         change: F,
     ) -> Result<(), DirectoryError>
     where
         F: Fn(ControllerLease<'a>) -> Fut + Sync,
-        Fut: Future<Output = Result<(), Fault>> + Send,
+        Fut: Future<Output = Result<(), LdapRequestError>> + Send,
     {
         let change = &change;
-        let taken = self.pool.run(operation, Prefer::This(&user.dc), |lease| async move {
+        let taken = self.pool.run(operation, ControllerPreference::Named(&user.dc), |lease| async move {
             let dc = lease.dc().to_owned();
             change(lease).await.map(|()| dc)
         });
@@ -147,34 +165,46 @@ impl Ldaps {
         Ok(())
     }
 
-    async fn look_up(&self, name: &LoginName, prefer: Prefer<'_>) -> Result<Found, DirectoryError> {
+    async fn look_up(
+        &self,
+        name: &LoginName,
+        prefer: ControllerPreference<'_>,
+    ) -> Result<UserLookup, DirectoryError> {
         self.pool
             .run("find user", prefer, |lease| async move {
-                let origin = Origin { connection: self.connection, dc: lease.dc() };
+                let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
                 find::find(self.dialect, &lease.connection, origin, &self.base, name).await
             })
             .await
     }
 }
 
-impl Ldaps {
+impl LdapsDirectory {
     async fn check_base(&self) -> Result<(), DirectoryError> {
         let look = |lease: ControllerLease<'_>| async move {
             let missing = scope::missing(&lease.connection, std::slice::from_ref(&self.base)).await?;
-            if missing.is_empty() { Ok(()) } else { Err(Fault::Because(DirectoryReason::NoSuchBase)) }
+            if missing.is_empty() {
+                Ok(())
+            } else {
+                Err(LdapRequestError::Reason(DirectoryErrorKind::NoSuchBase))
+            }
         };
-        self.pool.run("read the search base", Prefer::First, look).await
+        self.pool.run("read the search base", ControllerPreference::First, look).await
     }
 }
 
 #[async_trait]
-impl Directory for Ldaps {
-    async fn find(&self, name: &LoginName) -> Result<Found, DirectoryError> {
-        self.look_up(name, Prefer::First).await
+impl Directory for LdapsDirectory {
+    async fn find(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
+        self.look_up(name, ControllerPreference::First).await
     }
 
-    async fn find_near(&self, name: &LoginName, near: &ClientController) -> Result<Found, DirectoryError> {
-        self.look_up(name, Prefer::Client(near)).await
+    async fn find_near(
+        &self,
+        name: &LoginName,
+        near: &ClientController,
+    ) -> Result<UserLookup, DirectoryError> {
+        self.look_up(name, ControllerPreference::Client(near)).await
     }
 
     async fn search(
@@ -182,10 +212,10 @@ impl Directory for Ldaps {
         query: &PersonQuery,
         shown: &[&'static str],
         most: u32,
-    ) -> Result<Vec<Candidate>, DirectoryError> {
+    ) -> Result<Vec<UserCandidate>, DirectoryError> {
         self.pool
-            .run("search users", Prefer::First, |lease| async move {
-                let origin = Origin { connection: self.connection, dc: lease.dc() };
+            .run("search users", ControllerPreference::First, |lease| async move {
+                let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
                 find::search(self.dialect, &lease.connection, origin, &self.base, query, shown, most).await
             })
             .await
@@ -193,8 +223,8 @@ impl Directory for Ldaps {
 
     async fn read(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
         self.pool
-            .run("read user", Prefer::This(&user.dc), |lease| async move {
-                let origin = Origin { connection: self.connection, dc: lease.dc() };
+            .run("read user", ControllerPreference::Named(&user.dc), |lease| async move {
+                let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
                 find::read(self.dialect, &lease.connection, origin, user.guid).await
             })
             .await
@@ -206,7 +236,7 @@ impl Directory for Ldaps {
         wanted: &BTreeSet<UserAttribute>,
     ) -> Result<BTreeMap<UserAttribute, String>, DirectoryError> {
         self.pool
-            .run("read attributes", Prefer::This(&user.dc), |lease| async move {
+            .run("read attributes", ControllerPreference::Named(&user.dc), |lease| async move {
                 find::attributes(&lease.connection, user.guid, wanted).await
             })
             .await
@@ -215,10 +245,10 @@ impl Directory for Ldaps {
     async fn values(
         &self,
         user: &UserRef,
-        wanted: &BTreeSet<Attribute>,
-    ) -> Result<BTreeMap<Attribute, Vec<String>>, DirectoryError> {
+        wanted: &BTreeSet<AttributeName>,
+    ) -> Result<BTreeMap<AttributeName, Vec<String>>, DirectoryError> {
         self.pool
-            .run("read attributes", Prefer::This(&user.dc), |lease| async move {
+            .run("read attributes", ControllerPreference::Named(&user.dc), |lease| async move {
                 find::values(&lease.connection, user.guid, wanted).await
             })
             .await
@@ -229,9 +259,9 @@ impl Directory for Ldaps {
         user: &UserRecord,
         groups: &[DistinguishedName],
         containers: &[DistinguishedName],
-    ) -> Result<Belonging, DirectoryError> {
+    ) -> Result<ScopeMemberships, DirectoryError> {
         self.pool
-            .run("read groups", Prefer::This(&user.user.dc), |lease| async move {
+            .run("read groups", ControllerPreference::Named(&user.user.dc), |lease| async move {
                 scope::belonging(self.dialect, &lease.connection, user, groups, containers, &self.protected)
                     .await
             })
@@ -244,7 +274,7 @@ impl Directory for Ldaps {
         most: u32,
     ) -> Result<Vec<DistinguishedName>, DirectoryError> {
         self.pool
-            .run("search groups and OUs", Prefer::First, |lease| async move {
+            .run("search groups and OUs", ControllerPreference::First, |lease| async move {
                 objects::search(&lease.connection, query, most).await
             })
             .await
@@ -255,7 +285,7 @@ impl Directory for Ldaps {
             return Ok(Vec::new());
         }
         self.pool
-            .run("look for objects", Prefer::First, |lease| async move {
+            .run("look for objects", ControllerPreference::First, |lease| async move {
                 scope::missing(&lease.connection, names).await
             })
             .await
@@ -264,16 +294,16 @@ impl Directory for Ldaps {
     async fn unknown_attributes(&self, names: &[String]) -> Result<Vec<String>, DirectoryError> {
         let look =
             |lease: ControllerLease<'_>| async move { versions::unknown(&lease.connection, names).await };
-        self.pool.run("read the schema", Prefer::First, look).await
+        self.pool.run("read the schema", ControllerPreference::First, look).await
     }
 
     async fn computer(
         &self,
         name: &ComputerName,
         groups: &[DistinguishedName],
-    ) -> Result<Option<Computer>, DirectoryError> {
+    ) -> Result<Option<ComputerAccount>, DirectoryError> {
         self.pool
-            .run("find computer", Prefer::First, |lease| async move {
+            .run("find computer", ControllerPreference::First, |lease| async move {
                 computers::find(&lease.connection, name, groups).await
             })
             .await
@@ -282,9 +312,9 @@ impl Directory for Ldaps {
     async fn enrolled_computers(
         &self,
         groups: &[DistinguishedName],
-    ) -> Result<Vec<Computer>, DirectoryError> {
+    ) -> Result<Vec<ComputerAccount>, DirectoryError> {
         self.pool
-            .run("list computers", Prefer::First, |lease| async move {
+            .run("list computers", ControllerPreference::First, |lease| async move {
                 computers::enrolled(&lease.connection, groups).await
             })
             .await
@@ -297,7 +327,7 @@ impl Directory for Ldaps {
     ) -> Result<PasswordCheck, DirectoryError> {
         let user = &user.user;
         self.pool
-            .run("check password", Prefer::This(&user.dc), |lease| async move {
+            .run("check password", ControllerPreference::Named(&user.dc), |lease| async move {
                 self.dialect.check_password(&lease, user.guid, password).await
             })
             .await
@@ -309,7 +339,7 @@ impl Directory for Ldaps {
         new: &Password,
         options: ResetOptions,
     ) -> Result<(), DirectoryError> {
-        self.change("reset password", user, Changed::Password, |lease| async move {
+        self.change("reset password", user, PushKind::Password, |lease| async move {
             self.dialect.reset(&lease.connection, user.guid, new, options).await
         })
         .await
@@ -321,28 +351,28 @@ impl Directory for Ldaps {
         old: &Password,
         new: &Password,
     ) -> Result<(), DirectoryError> {
-        self.change("change password", user, Changed::Password, |lease| async move {
+        self.change("change password", user, PushKind::Password, |lease| async move {
             self.dialect.change(&lease, user.guid, old, new).await
         })
         .await
     }
 
     async fn unlock(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.change("unlock account", user, Changed::Other, |lease| async move {
+        self.change("unlock account", user, PushKind::Other, |lease| async move {
             self.dialect.unlock(&lease.connection, user.guid).await
         })
         .await
     }
 
     async fn enable(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.change("enable account", user, Changed::Other, |lease| async move {
+        self.change("enable account", user, PushKind::Other, |lease| async move {
             self.dialect.enable(&lease.connection, user.guid).await
         })
         .await
     }
 
     async fn set_must_change(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.change("require a new password", user, Changed::Other, |lease| async move {
+        self.change("require a new password", user, PushKind::Other, |lease| async move {
             self.dialect.set_must_change(&lease.connection, user.guid).await
         })
         .await
@@ -350,7 +380,7 @@ impl Directory for Ldaps {
 
     async fn may_change_password(&self, user: &UserRef) -> Result<bool, DirectoryError> {
         self.pool
-            .run("read rights", Prefer::This(&user.dc), |lease| async move {
+            .run("read rights", ControllerPreference::Named(&user.dc), |lease| async move {
                 self.dialect.may_change(&lease.connection, user.guid).await
             })
             .await
@@ -365,12 +395,12 @@ impl Directory for Ldaps {
         let ask = |lease| async move {
             self.dialect.may_write_own(&lease, user.guid, password, attribute.ldap_name()).await
         };
-        self.pool.run("read rights", Prefer::This(&user.dc), ask).await
+        self.pool.run("read rights", ControllerPreference::Named(&user.dc), ask).await
     }
 
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError> {
         self.pool
-            .run("read password rules", Prefer::This(&user.dc), |lease| async move {
+            .run("read password rules", ControllerPreference::Named(&user.dc), |lease| async move {
                 self.dialect.rules(&lease.connection, user.guid).await
             })
             .await
@@ -378,8 +408,8 @@ impl Directory for Ldaps {
 
     async fn password_owner(&self, user: &UserRef) -> Result<PasswordOwner, DirectoryError> {
         self.pool
-            .run("read user", Prefer::This(&user.dc), |lease| async move {
-                let origin = Origin { connection: self.connection, dc: lease.dc() };
+            .run("read user", ControllerPreference::Named(&user.dc), |lease| async move {
+                let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
                 self.dialect.owner(&lease.connection, origin, user.guid).await
             })
             .await
@@ -387,7 +417,7 @@ impl Directory for Ldaps {
 
     async fn password_ages(&self, user: &UserRef) -> Result<DomainPasswordAges, DirectoryError> {
         self.pool
-            .run("read password rules", Prefer::This(&user.dc), |lease| async move {
+            .run("read password rules", ControllerPreference::Named(&user.dc), |lease| async move {
                 self.dialect.ages(&lease.connection, user.guid).await
             })
             .await
@@ -395,7 +425,7 @@ impl Directory for Ldaps {
 
     async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
         self.pool
-            .run("read password rules", Prefer::First, |lease| async move {
+            .run("read password rules", ControllerPreference::First, |lease| async move {
                 self.dialect.strictest_lockout(&lease.connection).await
             })
             .await
@@ -403,7 +433,7 @@ impl Directory for Ldaps {
 
     async fn account_use(&self, user: &UserRef) -> Result<AccountUse, DirectoryError> {
         self.pool
-            .run("read attributes", Prefer::This(&user.dc), |lease| async move {
+            .run("read attributes", ControllerPreference::Named(&user.dc), |lease| async move {
                 self.dialect.account_use(&lease.connection, user.guid).await
             })
             .await
@@ -411,15 +441,15 @@ impl Directory for Ldaps {
 
     async fn password_expiry(&self, user: &UserRef) -> Result<Option<Timestamp>, DirectoryError> {
         self.pool
-            .run("read attributes", Prefer::This(&user.dc), |lease| async move {
+            .run("read attributes", ControllerPreference::Named(&user.dc), |lease| async move {
                 find::password_expiry(self.dialect, &lease.connection, user.guid).await
             })
             .await
     }
 
-    async fn read_profile(&self, user: &UserRef) -> Result<HeldProfile, DirectoryError> {
+    async fn read_profile(&self, user: &UserRef) -> Result<DirectoryProfile, DirectoryError> {
         self.pool
-            .run("read profile", Prefer::This(&user.dc), |lease| async move {
+            .run("read profile", ControllerPreference::Named(&user.dc), |lease| async move {
                 profile::read(&lease.connection, user.guid, &self.attributes).await
             })
             .await
@@ -428,22 +458,23 @@ impl Directory for Ldaps {
     async fn write_profile(
         &self,
         user: &UserRef,
-        expected: &HeldProfile,
+        expected: &DirectoryProfile,
         new: Option<&ProfileValue>,
     ) -> Result<(), DirectoryError> {
-        self.change("write profile", user, Changed::Other, |lease| async move {
+        self.change("write profile", user, PushKind::Other, |lease| async move {
             profile::write(&lease.connection, user.guid, &self.attributes, expected, new).await
         })
         .await
     }
 
-    async fn list(&self, listing: &Listing) -> Result<Box<dyn UserPages>, DirectoryError> {
-        let begin = self.pool.run("list users", Prefer::First, |lease| async move {
+    async fn list(&self, listing: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
+        let begin = self.pool.run("list users", ControllerPreference::First, |lease| async move {
             let mut list =
-                List::begin(self.dialect, &lease.connection, &self.base, listing, &self.attributes).await?;
+                UserCursor::begin(self.dialect, &lease.connection, &self.base, listing, &self.attributes)
+                    .await?;
             // The first page is read here, where the pool can still try another controller.
             let first = list.next(self.connection, lease.dc()).await?;
-            Ok(Pages { connection: self.connection, dc: lease.dc().to_owned(), list, first })
+            Ok(LdapsUserPages { connection: self.connection, dc: lease.dc().to_owned(), list, first })
         });
         Ok(Box::new(begin.await?))
     }
@@ -453,11 +484,11 @@ impl Directory for Ldaps {
         self.check_base().await
     }
 
-    async fn rights(&self, asked: &RightsAsked) -> Result<Option<RightsReport>, DirectoryError> {
+    async fn rights(&self, asked: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
         self.check_base().await?;
-        let report = self.pool.run("look at rights", Prefer::First, |lease| async move {
-            let origin = Origin { connection: self.connection, dc: lease.dc() };
-            let question = RightsQuestion {
+        let report = self.pool.run("look at rights", ControllerPreference::First, |lease| async move {
+            let origin = ResponseOrigin { connection: self.connection, dc: lease.dc() };
+            let question = RightsCheckParams {
                 account: lease.account(),
                 is_global_catalog: lease.is_global_catalog(),
                 base: &self.base,
@@ -476,12 +507,13 @@ impl Directory for Ldaps {
 
     async fn check_each(&self) -> Vec<ControllerCheck> {
         let mut checks = self.pool.check_each("reach the domain controller").await;
-        if checks.iter().any(|check| check.outcome == CheckOutcome::Serves)
+        if checks.iter().any(|check| check.outcome == CheckOutcome::Healthy)
             && let Err(error) = self.check_base().await
-            && error.reason == DirectoryReason::NoSuchBase
+            && error.reason == DirectoryErrorKind::NoSuchBase
         {
-            for check in checks.iter_mut().filter(|check| check.outcome == CheckOutcome::Serves) {
-                check.outcome = CheckOutcome::Fails(DirectoryError { dc: check.dc.clone(), ..error.clone() });
+            for check in checks.iter_mut().filter(|check| check.outcome == CheckOutcome::Healthy) {
+                check.outcome =
+                    CheckOutcome::Failed(DirectoryError { dc: check.dc.clone(), ..error.clone() });
             }
         }
         checks

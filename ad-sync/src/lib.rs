@@ -2,7 +2,7 @@
 //!
 //! [`ldaps::open`] returns the domain's `Directory` port for real domain controllers, [`demo::DemoDirectory`]
 //! implements it for a demonstration. Both must pass the test suite [`conformance`], which [`selftest`] runs in a customer's
-//! domain. [`mirror`] keeps the storage [`container`] and the service connection [`points`] up to date. [`client_view`] reads the domain as a legacy client
+//! domain. [`mirror`] keeps the storage [`container`] and the service connection [`connection_points`] up to date. [`client_view`] reads the domain as a legacy client
 //! does.
 //!
 //! Reading order: `ldaps` (the entry point of each task), `pool` and `connection` (how a request reaches a controller,
@@ -24,6 +24,7 @@
 pub mod client_view;
 pub mod conformance;
 mod connection;
+pub mod connection_points;
 pub mod container;
 pub mod demo;
 pub mod discovery;
@@ -34,11 +35,10 @@ pub mod fuzzing;
 mod kinds;
 pub mod ldaps;
 pub mod mirror;
-pub mod points;
 mod pool;
 
 pub mod selftest;
 mod users;
 
-pub use connection::names::{Names, NamesError, Service};
+pub use connection::dns::{DnsError, DnsResolver, SrvTarget};
 pub use users::profile::ProfileAttributes;

@@ -13,12 +13,12 @@
 //! and uses no random numbers. It must not know Raft or LDAP.
 
 use passquorum_domain::ports::{
-    Clock, ConnectionPoints, Container, ContainerError, Fence, LeaderRead, LeaderReads, Leadership, Mark,
-    PointsError,
+    ChangeMarker, Clock, ConnectionPoints, ContainerError, Fence, LeaderRead, LeaderReads, Leadership,
+    PointsError, StorageContainer,
 };
-use passquorum_domain::projections::mirror::{Projection, shows_the_same};
-use passquorum_domain::projections::points::{self, Step};
-use passquorum_domain::state::State;
+use passquorum_domain::projections::mirror::{MirrorDocument, shows_the_same};
+use passquorum_domain::projections::points::{self, PointAction};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::NodeId;
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -27,19 +27,19 @@ use std::time::Duration;
 use tokio::sync::watch;
 
 /// Opens the container and the points that the configuration names.
-pub trait Containers: Send + Sync {
+pub trait ContainerProvider: Send + Sync {
     /// The container, or `None` when the configuration names none.
-    fn container(&self, state: &State) -> Result<Option<Arc<dyn Container>>, ContainerError>;
+    fn container(&self, state: &RealmState) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError>;
 
     /// The service connection points of the container's domain, or `None` when it cannot have any.
-    fn points(&self, _: &State) -> Result<Option<Arc<dyn ConnectionPoints>>, PointsError> {
+    fn points(&self, _: &RealmState) -> Result<Option<Arc<dyn ConnectionPoints>>, PointsError> {
         Ok(None)
     }
 }
 
 /// How often the mirror acts without a change of the state.
 #[derive(Debug, Clone, Copy)]
-pub struct Timing {
+pub struct MirrorTiming {
     /// The pause after a first failure; it doubles with each further one.
     pub retry_min: Duration,
     /// The longest pause.
@@ -50,7 +50,7 @@ pub struct Timing {
     pub recheck: Duration,
 }
 
-impl Default for Timing {
+impl Default for MirrorTiming {
     fn default() -> Self {
         Self {
             retry_min: Duration::from_secs(1),
@@ -83,16 +83,16 @@ pub enum MirrorStatus {
     Failing { error: String },
 }
 
-pub struct Mirror {
+pub struct MirrorTask {
     pub node: NodeId,
     /// The present leader and term.
     pub leadership: watch::Receiver<Leadership>,
     /// The state after each applied batch.
-    pub states: watch::Receiver<Arc<State>>,
+    pub states: watch::Receiver<Arc<RealmState>>,
     /// The leader's own reads.
     pub reads: Arc<dyn LeaderReads>,
-    pub containers: Arc<dyn Containers>,
-    pub timing: Timing,
+    pub containers: Arc<dyn ContainerProvider>,
+    pub timing: MirrorTiming,
     /// For time stamps.
     pub clock: Arc<dyn Clock>,
     /// Publishes the container's status.
@@ -103,12 +103,12 @@ pub struct Mirror {
 
 /// The container and the points after the last round, with marks that change when another writer changes them.
 #[derive(Default)]
-struct Checked {
-    container: Option<(Arc<dyn Container>, Mark)>,
-    points: Option<(Arc<dyn ConnectionPoints>, Mark)>,
+struct MirrorCheckpoint {
+    container: Option<(Arc<dyn StorageContainer>, ChangeMarker)>,
+    points: Option<(Arc<dyn ConnectionPoints>, ChangeMarker)>,
 }
 
-impl Mirror {
+impl MirrorTask {
     /// Runs until the cluster ends.
     pub async fn run(self) {
         let mut leadership = self.leadership.clone();
@@ -141,7 +141,7 @@ impl Mirror {
         let mut states = self.states.clone();
         let mut pause = self.timing.retry_min;
         loop {
-            let mut checked = Checked::default();
+            let mut checked = MirrorCheckpoint::default();
             let mut failed = true;
             let shown = match self.reads.read_as_leader().await {
                 Ok(read) if read.term == term => {
@@ -169,7 +169,7 @@ impl Mirror {
     }
 
     /// Updates the container and the points to the state that was read. Returns whether both succeeded.
-    async fn round(&self, read: &LeaderRead, checked: &mut Checked) -> bool {
+    async fn round(&self, read: &LeaderRead, checked: &mut MirrorCheckpoint) -> bool {
         let status = self.update_container(read, checked).await.unwrap_or_else(MirrorStatus::of);
         let points = match &status {
             MirrorStatus::Current { .. } => {
@@ -188,9 +188,9 @@ impl Mirror {
     async fn update_container(
         &self,
         read: &LeaderRead,
-        checked: &mut Checked,
+        checked: &mut MirrorCheckpoint,
     ) -> Result<MirrorStatus, ContainerError> {
-        let projection = Projection::of(&read.state, self.node);
+        let projection = MirrorDocument::of(&read.state, self.node);
         let (Some(container), Some(projection)) = (self.containers.container(&read.state)?, projection)
         else {
             return Ok(MirrorStatus::Off);
@@ -214,7 +214,7 @@ impl Mirror {
     async fn update_points(
         &self,
         read: &LeaderRead,
-        checked: &mut Checked,
+        checked: &mut MirrorCheckpoint,
     ) -> Result<MirrorStatus, PointsError> {
         let (Some(realm), Some(points)) = (read.state.realm(), self.containers.points(&read.state)?) else {
             return Ok(MirrorStatus::Off);
@@ -227,15 +227,15 @@ impl Mirror {
         let mut without_room = None;
         for step in points::plan(realm.id, wanted, &found, own, self.clock.now())? {
             match step {
-                Step::Publish { seen, point, stamp } => {
+                PointAction::Publish { seen, point, stamp } => {
                     points.publish(seen, &point, stamp, own).await?;
                     tracing::info!(node = %point.node, url = point.url, "wrote the service connection point of a node");
                 }
-                Step::Withdraw(point) => {
+                PointAction::Withdraw(point) => {
                     points.remove(point).await?;
                     tracing::info!(dn = %point.dn, "removed the service connection point of a node that left");
                 }
-                Step::GiveUp(node) => without_room = Some(PointsError::TooLong { node }),
+                PointAction::GiveUp(node) => without_room = Some(PointsError::TooLong { node }),
             }
         }
         if let Some(error) = without_room {
@@ -246,7 +246,7 @@ impl Mirror {
 
     /// Waits until a mark has changed or cannot be read. A write of this node changes the mark too, which costs one
     /// more round without a write.
-    async fn until_changed(&self, checked: &Checked) {
+    async fn until_changed(&self, checked: &MirrorCheckpoint) {
         loop {
             tokio::time::sleep(self.timing.poll).await;
             if let Some((container, mark)) = &checked.container

@@ -2,22 +2,24 @@
 //!
 //! A request consists of any number of searches and at most one modification at the end. It runs on the preferred
 //! controller, or on the next one if that is unreachable. A change that may have happened is never repeated; see
-//! [`Fault`]. Requests try an unreachable controller last until it answers again. A background task checks that, so no
+//! [`LdapRequestError`]. Requests try an unreachable controller last until it answers again. A background task checks that, so no
 //! request waits for it. Read-only controllers come last too, and only get pushed changes.
 
 mod controller_list;
 
-pub(crate) use controller_list::{PooledController, Prefer};
+pub(crate) use controller_list::{ControllerPreference, PooledController};
 
-use crate::connection::names::Names;
-use crate::connection::schema::Schema;
-use crate::connection::{ConnectFault, Connection, tls};
-use crate::error::{self, Fault};
+use crate::connection::dns::DnsResolver;
+use crate::connection::schema::LdapSchema;
+use crate::connection::{LdapConnectError, LdapConnection, tls};
+use crate::error::{self, LdapRequestError};
 use controller_list::ControllerList;
 use ldap3::LdapResult;
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::directory::{DistinguishedName, Server};
-use passquorum_domain::ports::{CheckOutcome, ControllerCheck, DirectoryError, DirectoryReason, Retry};
+use passquorum_domain::directory::{DistinguishedName, ServerEntry};
+use passquorum_domain::ports::{
+    CheckOutcome, ControllerCheck, DirectoryError, DirectoryErrorKind, RetrySafety,
+};
 use passquorum_domain::types::ids::ConnectionId;
 use rustls::ClientConfig;
 use secrecy::{ExposeSecret as _, SecretString};
@@ -27,55 +29,55 @@ use tokio::sync::SemaphorePermit;
 use tokio::time::{Instant, sleep};
 
 /// The most requests that run on one controller at a time.
-const CONNECTIONS: usize = 8;
+const MAX_CONNECTIONS: usize = 8;
 /// How long a request waits for a free slot on a busy controller.
 const QUEUE_TIMEOUT: Duration = Duration::from_secs(5);
 /// How long to keep an idle connection. Controllers and firewalls drop idle connections without a notice.
-const IDLE: Duration = Duration::from_secs(60);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 /// After this time a request tries no further controller.
 const FAILOVER_TIMEOUT: Duration = Duration::from_secs(12);
 /// The time limit for a request on one controller, including the wait for a slot and the connection, however many
 /// searches it makes.
-const REQUEST: Duration = Duration::from_secs(20);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(20);
 /// The time limit for connecting, binding and reading the root entry.
-const OPEN: Duration = Duration::from_secs(12);
+const OPEN_TIMEOUT: Duration = Duration::from_secs(12);
 /// The time between two checks of the unreachable controllers and of the age of the DNS answers.
-const ROUND: Duration = Duration::from_secs(10);
+const HEALTH_CHECK_INTERVAL: Duration = Duration::from_secs(10);
 /// How long to remember that the domain refused the access account's bind. Otherwise each user's request would be one
 /// more wrong attempt, and lock the account.
-const REFUSAL: Duration = Duration::from_secs(15);
+const BIND_REFUSAL_TTL: Duration = Duration::from_secs(15);
 
 /// The access account.
-pub(crate) struct Account {
+pub(crate) struct BindAccount {
     pub(crate) name: String,
     pub(crate) password: SecretString,
     /// The schema and the search base of the users whom it serves.
-    pub(crate) users: (&'static Schema, DistinguishedName),
+    pub(crate) users: (&'static LdapSchema, DistinguishedName),
 }
 
 /// Whether a pool uses read-only controllers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ReadOnly {
+pub(crate) enum ReadOnlyControllers {
     /// Requests avoid them: they accept no changes, and know the passwords of some users only.
-    PassedOver,
+    Skip,
     /// Requests use them like any other controller.
-    Taken,
+    Include,
 }
 
-pub(crate) struct Pool {
+pub(crate) struct LdapPool {
     roster: ControllerList,
-    read_only: ReadOnly,
+    read_only: ReadOnlyControllers,
     tls: Arc<ClientConfig>,
-    account: Account,
+    account: BindAccount,
     refusal: Mutex<Option<(Instant, DirectoryError)>>,
 }
 
 /// The controller on which a request runs, with the connection that the request uses.
 pub(crate) struct ControllerLease<'a> {
-    pool: &'a Pool,
+    pool: &'a LdapPool,
     controller: Arc<PooledController>,
     /// The connection, bound as the access account.
-    pub(crate) connection: Connection,
+    pub(crate) connection: LdapConnection,
 }
 
 impl ControllerLease<'_> {
@@ -98,20 +100,20 @@ impl ControllerLease<'_> {
         &self,
         name: &str,
         password: &str,
-    ) -> Result<(LdapResult, Connection), Fault> {
-        let Pool { roster, tls, .. } = self.pool;
+    ) -> Result<(LdapResult, LdapConnection), LdapRequestError> {
+        let LdapPool { roster, tls, .. } = self.pool;
         self.connection.bind_as(&self.controller.address, roster.names(), tls, name, password).await
     }
 }
 
-impl Pool {
+impl LdapPool {
     /// Creates a pool, and starts the background task that maintains it.
     pub(crate) fn new(
-        servers: Vec<Server>,
-        read_only: ReadOnly,
-        names: Arc<Names>,
+        servers: Vec<ServerEntry>,
+        read_only: ReadOnlyControllers,
+        names: Arc<DnsResolver>,
         tls: Arc<ClientConfig>,
-        account: Account,
+        account: BindAccount,
     ) -> Arc<Self> {
         let roster = ControllerList::new(servers, names);
         let pool = Arc::new(Self { roster, read_only, tls, account, refusal: Mutex::default() });
@@ -123,12 +125,12 @@ impl Pool {
     pub(crate) async fn run<'a, T, F, Fut>(
         &'a self,
         operation: &'static str,
-        prefer: Prefer<'_>,
+        prefer: ControllerPreference<'_>,
         request: F,
     ) -> Result<T, DirectoryError>
     where
         F: Fn(ControllerLease<'a>) -> Fut,
-        Fut: Future<Output = Result<T, Fault>>,
+        Fut: Future<Output = Result<T, LdapRequestError>>,
     {
         let mut first_failure: Option<DirectoryError> = None;
         let begun = Instant::now();
@@ -143,7 +145,9 @@ impl Pool {
                         "a domain controller failed; trying the next one"
                     );
                     // An untrusted certificate is the more helpful error.
-                    if first_failure.as_ref().is_none_or(|first| first.reason == DirectoryReason::Unreachable)
+                    if first_failure
+                        .as_ref()
+                        .is_none_or(|first| first.reason == DirectoryErrorKind::Unreachable)
                     {
                         first_failure = Some(error);
                     }
@@ -151,7 +155,7 @@ impl Pool {
                 outcome => return outcome,
             }
         }
-        Err(first_failure.unwrap_or_else(|| error::because("", operation, DirectoryReason::Unreachable)))
+        Err(first_failure.unwrap_or_else(|| error::because("", operation, DirectoryErrorKind::Unreachable)))
     }
 
     /// The controllers, in order of preference.
@@ -174,10 +178,10 @@ impl Pool {
     ) -> Result<T, DirectoryError>
     where
         F: Fn(ControllerLease<'a>) -> Fut,
-        Fut: Future<Output = Result<T, Fault>>,
+        Fut: Future<Output = Result<T, LdapRequestError>>,
     {
         if controller.is_unreachable() {
-            return Err(error::because(&controller.name, operation, DirectoryReason::Unreachable));
+            return Err(error::because(&controller.name, operation, DirectoryErrorKind::Unreachable));
         }
         self.run_on(controller, operation, &request).await
     }
@@ -190,9 +194,9 @@ impl Pool {
     ) -> Result<T, DirectoryError>
     where
         F: Fn(ControllerLease<'a>) -> Fut,
-        Fut: Future<Output = Result<T, Fault>>,
+        Fut: Future<Output = Result<T, LdapRequestError>>,
     {
-        let end = Instant::now() + REQUEST;
+        let end = Instant::now() + REQUEST_TIMEOUT;
         let _permit = controller.permit(operation).await?;
         loop {
             let kept = controller.take_idle();
@@ -207,19 +211,21 @@ impl Pool {
                 connection: connection.until(end),
             };
             let outcome = request(lease).await;
-            if !matches!(outcome, Err(Fault::NotDone | Fault::NoAnswer)) && !connection.is_reserved() {
+            if !matches!(outcome, Err(LdapRequestError::NotDone | LdapRequestError::NoResponse))
+                && !connection.is_reserved()
+            {
                 controller.keep(connection);
             }
             return match outcome {
                 Ok(answer) => Ok(answer),
                 // The idle connection was dead. A new one shows whether the controller still answers.
-                Err(Fault::NotDone) if !is_fresh && Instant::now() < end => {
+                Err(LdapRequestError::NotDone) if !is_fresh && Instant::now() < end => {
                     lock(&controller.state).idle.clear();
                     continue;
                 }
                 Err(fault) => {
                     // After a request that used up its time, the controller may still be reachable.
-                    if matches!(fault, Fault::NotDone) && Instant::now() < end {
+                    if matches!(fault, LdapRequestError::NotDone) && Instant::now() < end {
                         controller.was_unreachable();
                     }
                     Err(error::of_fault(&controller.name, operation, fault))
@@ -232,9 +238,9 @@ impl Pool {
         &self,
         controller: &PooledController,
         operation: &'static str,
-    ) -> Result<Connection, DirectoryError> {
+    ) -> Result<LdapConnection, DirectoryError> {
         if let Some((since, refusal)) = &*lock(&self.refusal)
-            && since.elapsed() < REFUSAL
+            && since.elapsed() < BIND_REFUSAL_TTL
         {
             return Err(DirectoryError { operation, ..refusal.clone() });
         }
@@ -243,13 +249,13 @@ impl Pool {
         let failure = match self.open(controller).await {
             Ok(connection) => {
                 controller.was_reached();
-                let is_unusable = connection.is_read_only() && self.read_only == ReadOnly::PassedOver;
+                let is_unusable = connection.is_read_only() && self.read_only == ReadOnlyControllers::Skip;
                 lock(&controller.state).is_unusable = is_unusable;
-                return if is_unusable { Err(because(DirectoryReason::ReadOnly)) } else { Ok(connection) };
+                return if is_unusable { Err(because(DirectoryErrorKind::ReadOnly)) } else { Ok(connection) };
             }
-            Err(ConnectFault::BindRefused(result)) => {
+            Err(LdapConnectError::BindRefused(result)) => {
                 let error = error::bind_refused(dc, operation, &result);
-                if error.reason == DirectoryReason::BindRefused {
+                if error.reason == DirectoryErrorKind::BindRefused {
                     // The controller answers, and would refuse the next attempt too.
                     controller.was_reached();
                     *lock(&self.refusal) = Some((Instant::now(), error.clone()));
@@ -257,31 +263,31 @@ impl Pool {
                 }
                 error
             }
-            Err(ConnectFault::Untrusted(reason, why)) => {
+            Err(LdapConnectError::Untrusted(reason, why)) => {
                 tracing::warn!(dc, why, "the domain controller's certificate is not trusted");
                 because(reason)
             }
-            Err(ConnectFault::Unsuitable(reason)) => because(reason),
-            Err(ConnectFault::NoTls(why)) => {
+            Err(LdapConnectError::Unsuitable(reason)) => because(reason),
+            Err(LdapConnectError::NoTls(why)) => {
                 tracing::warn!(dc, why, "cannot establish TLS with the domain controller");
-                because(DirectoryReason::NoTls)
+                because(DirectoryErrorKind::NoTls)
             }
-            Err(ConnectFault::Unreachable(why)) => {
+            Err(LdapConnectError::Unreachable(why)) => {
                 tracing::warn!(dc, why, "cannot reach the domain controller");
-                because(DirectoryReason::Unreachable)
+                because(DirectoryErrorKind::Unreachable)
             }
         };
         controller.was_unreachable();
         Err(failure)
     }
 
-    async fn open(&self, controller: &PooledController) -> Result<Connection, ConnectFault> {
+    async fn open(&self, controller: &PooledController) -> Result<LdapConnection, LdapConnectError> {
         let password = self.account.password.expose_secret();
         let names = self.roster.names();
-        let open = Connection::open(&controller.address, names, &self.tls, &self.account.name, password);
-        let late = |_| Err(ConnectFault::Unreachable("it took too long to answer".to_owned()));
+        let open = LdapConnection::open(&controller.address, names, &self.tls, &self.account.name, password);
+        let late = |_| Err(LdapConnectError::Unreachable("it took too long to answer".to_owned()));
         let (schema, base) = &self.account.users;
-        tokio::time::timeout(OPEN, open).await.unwrap_or_else(late)?.for_users(schema, base)
+        tokio::time::timeout(OPEN_TIMEOUT, open).await.unwrap_or_else(late)?.for_users(schema, base)
     }
 
     /// Checks over a new connection that a controller answers.
@@ -290,7 +296,7 @@ impl Pool {
             lock(&controller.state).idle.clear();
         }
         *lock(&self.refusal) = None;
-        self.run(operation, Prefer::First, |_| async { Ok(()) }).await
+        self.run(operation, ControllerPreference::First, |_| async { Ok(()) }).await
     }
 
     /// Checks each controller over a new connection, one after the other. Stops when one refuses the access account,
@@ -302,17 +308,17 @@ impl Pool {
         let mut checks = Vec::new();
         for controller in self.roster.controllers().await {
             let outcome = if is_over || begun.elapsed() >= FAILOVER_TIMEOUT {
-                CheckOutcome::NotAsked
+                CheckOutcome::Skipped
             } else {
                 lock(&controller.state).idle.clear();
                 match self.connect(&controller, operation).await {
                     Ok(connection) => {
                         controller.keep(connection);
-                        CheckOutcome::Serves
+                        CheckOutcome::Healthy
                     }
                     Err(error) => {
-                        is_over = error.reason == DirectoryReason::BindRefused;
-                        CheckOutcome::Fails(error)
+                        is_over = error.reason == DirectoryErrorKind::BindRefused;
+                        CheckOutcome::Failed(error)
                     }
                 }
             };
@@ -337,11 +343,11 @@ impl Pool {
 pub(crate) fn servers(
     connection: ConnectionId,
     settings: &LdapsSettings,
-) -> Result<Vec<Server>, DirectoryError> {
+) -> Result<Vec<ServerEntry>, DirectoryError> {
     let server = |server: &String| {
-        Server::of_connection(server, &settings.base).map_err(|problem| {
+        ServerEntry::of_connection(server, &settings.base).map_err(|problem| {
             tracing::error!(%connection, server, %problem, "cannot use a server of the domain connection");
-            error::because(server, "open", DirectoryReason::Unreachable)
+            error::because(server, "open", DirectoryErrorKind::Unreachable)
         })
     };
     settings.servers.iter().map(server).collect()
@@ -351,28 +357,28 @@ pub(crate) fn servers(
 pub(crate) fn open(
     connection: ConnectionId,
     settings: &LdapsSettings,
-    schema: &'static Schema,
-    servers: Vec<Server>,
-    read_only: ReadOnly,
-    names: Arc<Names>,
+    schema: &'static LdapSchema,
+    servers: Vec<ServerEntry>,
+    read_only: ReadOnlyControllers,
+    names: Arc<DnsResolver>,
     bind_password: SecretString,
-) -> Result<Arc<Pool>, DirectoryError> {
+) -> Result<Arc<LdapPool>, DirectoryError> {
     let tls = tls::client_config(&settings.authorities).map_err(|problem| {
         tracing::error!(%connection, %problem, "cannot use the certificate authorities of the domain connection");
-        error::because("the domain connection", "open", DirectoryReason::UntrustedCertificate)
+        error::because("the domain connection", "open", DirectoryErrorKind::UntrustedCertificate)
     })?;
-    let account = Account {
+    let account = BindAccount {
         name: settings.bind_name.clone(),
         password: bind_password,
         users: (schema, settings.base.clone()),
     };
-    Ok(Pool::new(servers, read_only, names, tls, account))
+    Ok(LdapPool::new(servers, read_only, names, tls, account))
 }
 
 /// Maintains a pool until it is dropped.
-async fn maintain(pool: Weak<Pool>) {
+async fn maintain(pool: Weak<LdapPool>) {
     loop {
-        sleep(ROUND).await;
+        sleep(HEALTH_CHECK_INTERVAL).await;
         let Some(pool) = pool.upgrade() else { return };
         pool.roster.refresh().await;
         pool.try_again().await;
@@ -381,7 +387,7 @@ async fn maintain(pool: Weak<Pool>) {
 
 /// Whether to try the next controller: this one is unreachable, untrusted, busy or read-only, and has changed nothing.
 fn can_go_elsewhere(error: &DirectoryError) -> bool {
-    error.retry == Retry::Safe || error.reason.is_untrusted()
+    error.retry == RetrySafety::Safe || error.reason.is_untrusted()
 }
 
 impl PooledController {
@@ -389,21 +395,21 @@ impl PooledController {
     async fn permit(&self, operation: &'static str) -> Result<SemaphorePermit<'_>, DirectoryError> {
         match tokio::time::timeout(QUEUE_TIMEOUT, self.permits.acquire()).await {
             Ok(Ok(permit)) => Ok(permit),
-            _ => Err(error::because(&self.name, operation, DirectoryReason::Unreachable)),
+            _ => Err(error::because(&self.name, operation, DirectoryErrorKind::Unreachable)),
         }
     }
 
-    fn take_idle(&self) -> Option<Connection> {
+    fn take_idle(&self) -> Option<LdapConnection> {
         let mut state = lock(&self.state);
         while let Some((since, mut connection)) = state.idle.pop() {
-            if since.elapsed() < IDLE && !connection.is_closed() {
+            if since.elapsed() < IDLE_TIMEOUT && !connection.is_closed() {
                 return Some(connection);
             }
         }
         None
     }
 
-    fn keep(&self, connection: Connection) {
+    fn keep(&self, connection: LdapConnection) {
         lock(&self.state).idle.push((Instant::now(), connection));
     }
 }
@@ -417,37 +423,40 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
 mod tests {
     use super::*;
 
-    fn pool(servers: &[&str]) -> Arc<Pool> {
-        let servers = servers.iter().map(|server| Server::parse(server).unwrap()).collect();
+    fn pool(servers: &[&str]) -> Arc<LdapPool> {
+        let servers = servers.iter().map(|server| ServerEntry::parse(server).unwrap()).collect();
         let authority = rcgen::generate_simple_self_signed(["dc".to_owned()]).unwrap().cert.pem();
-        let account = Account {
+        let account = BindAccount {
             name: "svc".to_owned(),
             password: "secret".into(),
-            users: (&Schema::ACTIVE_DIRECTORY, "DC=corp,DC=example,DC=test".to_owned().try_into().unwrap()),
+            users: (
+                &LdapSchema::ACTIVE_DIRECTORY,
+                "DC=corp,DC=example,DC=test".to_owned().try_into().unwrap(),
+            ),
         };
         let tls = tls::client_config(&authority).unwrap();
-        Pool::new(servers, ReadOnly::PassedOver, Arc::new(Names::of_host()), tls, account)
+        LdapPool::new(servers, ReadOnlyControllers::Skip, Arc::new(DnsResolver::of_host()), tls, account)
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_controller_without_a_free_slot_counts_as_unreachable() {
         let pool = pool(&["ldaps://a"]);
         let controller = Arc::clone(&pool.roster.controllers().await[0]);
-        let _busy = controller.permits.acquire_many(CONNECTIONS as u32).await.unwrap();
-        let error = pool.run("find", Prefer::First, |_| async { Ok(()) }).await.unwrap_err();
-        assert_eq!(error.reason, DirectoryReason::Unreachable);
+        let _busy = controller.permits.acquire_many(MAX_CONNECTIONS as u32).await.unwrap();
+        let error = pool.run("find", ControllerPreference::First, |_| async { Ok(()) }).await.unwrap_err();
+        assert_eq!(error.reason, DirectoryErrorKind::Unreachable);
     }
 
     #[tokio::test(start_paused = true)]
     async fn after_a_refused_bind_the_account_is_not_tried_again_for_a_while() {
         // No program listens on this port, so an attempt to connect would return `Unreachable`.
         let pool = pool(&["ldaps://127.0.0.1:1"]);
-        let refusal = error::because("a", "find", DirectoryReason::BindRefused);
+        let refusal = error::because("a", "find", DirectoryErrorKind::BindRefused);
         *lock(&pool.refusal) = Some((Instant::now(), refusal));
-        let attempt = || pool.run("read", Prefer::First, |_| async { Ok(()) });
+        let attempt = || pool.run("read", ControllerPreference::First, |_| async { Ok(()) });
         let error = attempt().await.unwrap_err();
-        assert_eq!((error.reason, error.operation), (DirectoryReason::BindRefused, "read"));
-        tokio::time::advance(REFUSAL).await;
-        assert_eq!(attempt().await.unwrap_err().reason, DirectoryReason::Unreachable);
+        assert_eq!((error.reason, error.operation), (DirectoryErrorKind::BindRefused, "read"));
+        tokio::time::advance(BIND_REFUSAL_TTL).await;
+        assert_eq!(attempt().await.unwrap_err().reason, DirectoryErrorKind::Unreachable);
     }
 }

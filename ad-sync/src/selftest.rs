@@ -5,15 +5,17 @@
 
 mod test_objects;
 
-use crate::conformance::{CHECKS, Finding, Fixture, PasswordSource, Suite, Violation};
-use crate::connection::names::Names;
-use crate::pool::{self, Pool, PooledController, ReadOnly};
+use crate::conformance::{
+    CHECKS, ConformanceError, ConformanceOutcome, ConformanceSuite, DirectoryFixture, PasswordSource,
+};
+use crate::connection::dns::DnsResolver;
+use crate::pool::{self, LdapPool, PooledController, ReadOnlyControllers};
 use crate::users::profile::ProfileAttributes;
 use crate::{error, kinds, ldaps};
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::directory::Server;
+use passquorum_domain::directory::ServerEntry;
 use passquorum_domain::ports::{
-    DirectoryError, DirectoryReason, SelfTestListener, SelfTestOutcome, SelfTestRequest, SelfTestResult,
+    DirectoryError, DirectoryErrorKind, SelfTestListener, SelfTestOutcome, SelfTestRequest, SelfTestResult,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use secrecy::SecretString;
@@ -21,9 +23,11 @@ use std::sync::Arc;
 use test_objects::TestObjects;
 
 /// Characters. A record that differs is printed whole.
-const MAX_OBSERVED: usize = 1000;
-const SET_UP: CheckLabel = CheckLabel { name: "set-up", expected: "the test's users and groups are created" };
-const CLEAN_UP: CheckLabel = CheckLabel { name: "clean-up", expected: "no object of a self-test is left" };
+const MAX_OBSERVED_LEN: usize = 1000;
+const SETUP_CHECK: CheckLabel =
+    CheckLabel { name: "set-up", expected: "the test's users and groups are created" };
+const CLEANUP_CHECK: CheckLabel =
+    CheckLabel { name: "clean-up", expected: "no object of a self-test is left" };
 
 struct CheckLabel {
     name: &'static str,
@@ -34,26 +38,26 @@ struct CheckLabel {
 pub struct TestedDomain<'a> {
     pub connection: ConnectionId,
     pub settings: &'a LdapsSettings,
-    pub names: Arc<Names>,
+    pub names: Arc<DnsResolver>,
     pub bind_password: SecretString,
     pub attributes: ProfileAttributes,
 }
 
 /// Passes on the results of one controller.
-struct Reporter<'a> {
+struct SelfTestReporter<'a> {
     controller: &'a str,
     listener: &'a mut dyn SelfTestListener,
     goes_on: bool,
 }
 
-impl Reporter<'_> {
-    async fn report(&mut self, label: CheckLabel, checked: Result<Finding, Violation>) {
+impl SelfTestReporter<'_> {
+    async fn report(&mut self, label: CheckLabel, checked: Result<ConformanceOutcome, ConformanceError>) {
         let CheckLabel { name: check, expected } = label;
         let (outcome, expected, observed) = match checked {
-            Ok(Finding::Passed(observed)) => (SelfTestOutcome::Passed, expected, observed),
-            Ok(Finding::Skipped(why)) => (SelfTestOutcome::Skipped, expected, why.to_owned()),
-            Err(Violation { rule, seen }) => {
-                (SelfTestOutcome::Failed, rule, seen.chars().take(MAX_OBSERVED).collect())
+            Ok(ConformanceOutcome::Passed(observed)) => (SelfTestOutcome::Passed, expected, observed),
+            Ok(ConformanceOutcome::Skipped(why)) => (SelfTestOutcome::Skipped, expected, why.to_owned()),
+            Err(ConformanceError { rule, seen }) => {
+                (SelfTestOutcome::Failed, rule, seen.chars().take(MAX_OBSERVED_LEN).collect())
             }
         };
         let controller = self.controller.to_owned();
@@ -73,7 +77,7 @@ impl TestedDomain<'_> {
         listener: &mut dyn SelfTestListener,
     ) -> Result<(), DirectoryError> {
         for controller in self.controllers(&request.controllers).await? {
-            let mut reporter = Reporter { controller: &controller.name, listener, goes_on: true };
+            let mut reporter = SelfTestReporter { controller: &controller.name, listener, goes_on: true };
             self.test_one(&controller, request, &mut reporter).await?;
             if !reporter.goes_on {
                 break;
@@ -94,12 +98,16 @@ impl TestedDomain<'_> {
             return Err(error::because(
                 unknown,
                 "find it among the connection's controllers",
-                DirectoryReason::NotFound,
+                DirectoryErrorKind::NotFound,
             ));
         }
         all.retain(|controller| wanted.is_empty() || wanted.iter().any(|name| is_named(controller, name)));
         if all.is_empty() {
-            return Err(error::because("the domain", "find its controllers", DirectoryReason::Unreachable));
+            return Err(error::because(
+                "the domain",
+                "find its controllers",
+                DirectoryErrorKind::Unreachable,
+            ));
         }
         Ok(all)
     }
@@ -107,15 +115,15 @@ impl TestedDomain<'_> {
     fn pool(
         &self,
         settings: &LdapsSettings,
-        servers: Vec<Server>,
+        servers: Vec<ServerEntry>,
         password: &SecretString,
-    ) -> Result<Arc<Pool>, DirectoryError> {
+    ) -> Result<Arc<LdapPool>, DirectoryError> {
         pool::open(
             self.connection,
             settings,
             kinds::of(settings.kind).schema(),
             servers,
-            ReadOnly::PassedOver,
+            ReadOnlyControllers::Skip,
             Arc::clone(&self.names),
             password.clone(),
         )
@@ -125,9 +133,9 @@ impl TestedDomain<'_> {
         &self,
         controller: &PooledController,
         request: &SelfTestRequest<'_>,
-        reporter: &mut Reporter<'_>,
+        reporter: &mut SelfTestReporter<'_>,
     ) -> Result<(), DirectoryError> {
-        let only = || vec![Server::At(controller.address.clone())];
+        let only = || vec![ServerEntry::Host(controller.address.clone())];
         let as_creator = LdapsSettings { bind_name: request.creator.clone(), ..self.settings.clone() };
         let own = self.pool(self.settings, only(), &self.bind_password)?;
         let objects = TestObjects {
@@ -139,14 +147,16 @@ impl TestedDomain<'_> {
         };
         let left = match objects.remove_all().await {
             Ok(left) => left,
-            Err(error) if error.reason == DirectoryReason::ReadOnly => {
-                reporter.report(SET_UP, Ok(Finding::Skipped("the controller is read-only"))).await;
+            Err(error) if error.reason == DirectoryErrorKind::ReadOnly => {
+                reporter
+                    .report(SETUP_CHECK, Ok(ConformanceOutcome::Skipped("the controller is read-only")))
+                    .await;
                 return Ok(());
             }
             Err(error) => {
-                reporter.report(SET_UP, Err(test_objects::failure(SET_UP.expected, &error))).await;
+                reporter.report(SETUP_CHECK, Err(test_objects::failure(SETUP_CHECK.expected, &error))).await;
                 // Each further try of a wrong password would count towards that account's lockout.
-                reporter.goes_on &= error.reason != DirectoryReason::BindRefused;
+                reporter.goes_on &= error.reason != DirectoryErrorKind::BindRefused;
                 return Ok(());
             }
         };
@@ -157,28 +167,36 @@ impl TestedDomain<'_> {
                 } else {
                     format!("; {left} objects of an earlier run were deleted")
                 };
-                reporter.report(SET_UP, Ok(Finding::Passed(format!("created on {kind}{earlier}")))).await;
+                reporter
+                    .report(
+                        SETUP_CHECK,
+                        Ok(ConformanceOutcome::Passed(format!("created on {kind}{earlier}"))),
+                    )
+                    .await;
                 self.run_checks(own, &fixture, &passwords, reporter).await;
             }
-            Err(violation) => reporter.report(SET_UP, Err(violation)).await,
+            Err(violation) => reporter.report(SETUP_CHECK, Err(violation)).await,
         }
         let removed =
-            objects.remove_all().await.map_err(|error| test_objects::failure(CLEAN_UP.expected, &error));
+            objects.remove_all().await.map_err(|error| test_objects::failure(CLEANUP_CHECK.expected, &error));
         reporter
-            .report(CLEAN_UP, removed.map(|count| Finding::Passed(format!("{count} objects deleted"))))
+            .report(
+                CLEANUP_CHECK,
+                removed.map(|count| ConformanceOutcome::Passed(format!("{count} objects deleted"))),
+            )
             .await;
         Ok(())
     }
 
     async fn run_checks(
         &self,
-        pool: Arc<Pool>,
-        fixture: &Fixture,
+        pool: Arc<LdapPool>,
+        fixture: &DirectoryFixture,
         passwords: &PasswordSource,
-        reporter: &mut Reporter<'_>,
+        reporter: &mut SelfTestReporter<'_>,
     ) {
         let directory = ldaps::over(self.connection, self.settings, self.attributes.clone(), pool);
-        let suite = Suite { directory: &directory, fixture, passwords };
+        let suite = ConformanceSuite { directory: &directory, fixture, passwords };
         let mut is_connected = true;
         for (place, check) in CHECKS.iter().enumerate() {
             if !reporter.goes_on {
@@ -187,7 +205,7 @@ impl TestedDomain<'_> {
             let checked = if is_connected {
                 (check.run)(&suite).await
             } else {
-                Ok(Finding::Skipped("the connection has failed"))
+                Ok(ConformanceOutcome::Skipped("the connection has failed"))
             };
             is_connected &= place > 0 || checked.is_ok();
             reporter.report(CheckLabel { name: check.name, expected: check.expected }, checked).await;

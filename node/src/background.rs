@@ -3,7 +3,7 @@
 
 pub mod backup;
 pub mod controllers;
+pub mod email;
 pub mod extensions;
 pub mod history;
-pub mod mail;
 pub(crate) mod webhooks;

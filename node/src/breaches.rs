@@ -4,12 +4,12 @@
 //! The file is opened for each lookup, so it can be replaced at any time. [`passquorum_rules::breaches`] has its format.
 
 mod build;
-mod exported;
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
+mod hash_export;
 
-pub use build::{BuildError, Built, ListForm, build};
-pub use exported::{ExportError, Findings, check_export};
+pub use build::{BuildError, BuildSummary, ListFormat, build};
+pub use hash_export::{BreachFindings, ExportError, check_export};
 
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::ports::{BreachList, BreachListError};

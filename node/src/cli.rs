@@ -5,11 +5,11 @@
 pub mod args;
 pub mod client;
 pub mod commands;
-pub mod former_config;
+pub mod legacy_config;
 pub mod spe;
 
 #[cfg(test)]
-pub(crate) mod documents;
+pub(crate) mod doc_examples;
 
 mod discover;
 mod join_client;

@@ -8,10 +8,10 @@ pub mod file;
 mod collector;
 mod outgoing_proxy;
 
-pub use collector::{BadCollector, CollectorUrl, OtlpSettings, Signals};
+pub use collector::{CollectorUrl, OtlpSettings, OtlpSignals, ParseCollectorUrlError};
 pub use outgoing_proxy::{OutgoingProxy, ProxyAccount, ProxyException};
 pub use passquorum_domain::directory::AdSite;
-pub use passquorum_domain::types::address::{BadAddress, HostPort, Network, SiteUrl};
+pub use passquorum_domain::types::address::{HostPort, IpNetwork, ParseAddressError, SiteUrl};
 pub use passquorum_sites::ServedSite;
 
 use crate::host::data_dir::DataDir;
@@ -39,11 +39,11 @@ pub struct NodeConfig {
     /// A certificate for browsers to use instead of the node's own.
     pub site_certificate: Option<SiteCertificate>,
     /// Proxies whose `X-Forwarded-For` header is trusted.
-    pub trusted_proxies: Vec<Network>,
+    pub trusted_proxies: Vec<IpNetwork>,
     /// Where those proxies may connect without TLS.
     pub plain_address: Option<HostPort>,
     /// Load balancers that begin each connection to `site_address` with the PROXY protocol.
-    pub proxy_protocol_from: Vec<Network>,
+    pub proxy_protocol_from: Vec<IpNetwork>,
     /// What the node serves to the network, as far as its role allows it.
     pub serves: Vec<ServedSite>,
     /// The proxy for HTTPS requests to providers, issuers, webhooks and token servers.
@@ -52,7 +52,7 @@ pub struct NodeConfig {
     pub site_locales: Option<PathBuf>,
     pub breached_passwords: Option<PathBuf>,
     /// The limits of site connections.
-    pub site_connections: SiteConnections,
+    pub site_connections: SiteConnectionLimits,
     /// How long a stopping node keeps serving while it reports that it is not ready, so that load balancers notice
     /// before it is gone.
     pub drain: Duration,
@@ -104,7 +104,7 @@ impl NodeConfig {
             proxy: None,
             site_locales: None,
             breached_passwords: None,
-            site_connections: SiteConnections::default(),
+            site_connections: SiteConnectionLimits::default(),
             drain: Duration::ZERO,
             timing: RaftTiming::default(),
             engine: None,
@@ -154,7 +154,7 @@ pub struct AllowedCommand {
 
 /// Limits for concurrent connections to the HTTPS port.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct SiteConnections {
+pub struct SiteConnectionLimits {
     /// In total. Further connections have to wait.
     pub in_all: usize,
     /// For one address that is not a trusted proxy. Also the limit of concurrent requests of one client behind a
@@ -162,7 +162,7 @@ pub struct SiteConnections {
     pub per_source: usize,
 }
 
-impl Default for SiteConnections {
+impl Default for SiteConnectionLimits {
     fn default() -> Self {
         Self { in_all: 4096, per_source: 512 }
     }

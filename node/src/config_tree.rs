@@ -38,13 +38,13 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 /// The file that makes a folder a tree.
-const HEAD: &str = "tree.toml";
+const TREE_FILE: &str = "tree.toml";
 
 /// The file of the mail settings, which is there only where mail is sent.
-const MAIL_FILE: &str = "mail.toml";
+const EMAIL_FILE: &str = "mail.toml";
 
 /// The file of the looks, which is there only where there are some.
-const LOOKS_FILE: &str = "looks.toml";
+const BRANDING_FILE: &str = "looks.toml";
 
 /// The file of the languages and own texts, which is there only where there are some.
 const LANGUAGES_FILE: &str = "languages.toml";
@@ -59,15 +59,15 @@ const FACTORS_FILE: &str = "factors.toml";
 const PASSWORDS_FILE: &str = "passwords.toml";
 
 /// The form of a tree that this program writes and reads.
-const FORMAT: u32 = 1;
+const FORMAT_VERSION: u32 = 1;
 
 /// A configuration as texts, by their paths below the tree's folder.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Tree(pub BTreeMap<String, String>);
+pub struct ConfigTree(pub BTreeMap<String, String>);
 
 /// What a tree says.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Described {
+pub struct ParsedTree {
     /// The revision that it was exported at.
     pub revision: Revision,
     /// The configuration, with the realm's own sealed passwords.
@@ -96,9 +96,9 @@ impl fmt::Display for TreeProblem {
 
 /// Everything that is wrong with a tree.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub struct TreeProblems(pub Vec<TreeProblem>);
+pub struct ParseTreeError(pub Vec<TreeProblem>);
 
-impl fmt::Display for TreeProblems {
+impl fmt::Display for ParseTreeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("the tree is not a valid configuration; nothing was changed")?;
         self.0.iter().try_for_each(|problem| write!(f, "\n  {problem}"))
@@ -108,18 +108,18 @@ impl fmt::Display for TreeProblems {
 /// A configuration cannot be written as a tree.
 #[derive(Debug, thiserror::Error)]
 #[error("the configuration cannot be written as a tree: {0}")]
-pub struct NotWritable(#[from] toml::ser::Error);
+pub struct SerializeTreeError(#[from] toml::ser::Error);
 
-impl Tree {
+impl ConfigTree {
     /// Writes a configuration.
-    pub fn of(config: &RealmConfig) -> Result<Self, NotWritable> {
+    pub fn of(config: &RealmConfig) -> Result<Self, SerializeTreeError> {
         write::tree(config)
     }
 
     /// The same tree for another revision: only that line of `tree.toml` is another.
     #[must_use]
     pub fn at_revision(mut self, revision: Revision) -> Self {
-        if let Some(head) = self.0.get_mut(HEAD)
+        if let Some(head) = self.0.get_mut(TREE_FILE)
             && let Some(place) = locate::line_of(head, "revision")
         {
             let line = |(number, line): (usize, &str)| {
@@ -131,13 +131,13 @@ impl Tree {
     }
 
     /// Reads the configuration. Sealed passwords are those of the present one.
-    pub fn parse(&self, present: &RealmConfig) -> Result<Described, TreeProblems> {
+    pub fn parse(&self, present: &RealmConfig) -> Result<ParsedTree, ParseTreeError> {
         parse::tree(self, present)
     }
 }
 
 /// Writes one thing as the files of a tree are written, with a comment at its head.
-pub(crate) fn to_text(comment: &str, content: &impl Serialize) -> Result<String, NotWritable> {
+pub(crate) fn to_text(comment: &str, content: &impl Serialize) -> Result<String, SerializeTreeError> {
     write::text(comment, content)
 }
 
@@ -147,9 +147,9 @@ pub(crate) fn from_text<T: DeserializeOwned>(file: &str, text: &str) -> Result<T
 }
 
 /// Writes settings for factors that name no connection, as `factors.toml` has them.
-pub(crate) fn factors_to_text(comment: &str, factors: &FactorSettings) -> Result<String, NotWritable> {
+pub(crate) fn factors_to_text(comment: &str, factors: &FactorSettings) -> Result<String, SerializeTreeError> {
     let mut document = toml::Table::try_from(factors)?;
-    notation::FACTORS.write(&mut document, str::to_owned);
+    notation::FACTORS_NOTATION.write(&mut document, str::to_owned);
     Ok(print::file(comment, &document))
 }
 
@@ -158,7 +158,7 @@ pub(crate) fn factors_from_text(
     file: &str,
     text: String,
     present: &RealmConfig,
-) -> Result<FactorSettings, TreeProblems> {
+) -> Result<FactorSettings, ParseTreeError> {
     parse::factors_alone(file, text, present)
 }
 

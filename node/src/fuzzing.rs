@@ -6,27 +6,31 @@
 pub mod documents;
 
 use crate::background::backup::Backup;
-use crate::background::mail;
+use crate::background::email;
 use crate::cli::commands;
-use crate::cli::former_config::ImportPlan;
+use crate::cli::legacy_config::ImportPlan;
 use crate::config::{HostPort, SiteUrl, file};
 use crate::host::data_dir::DataDir;
 use crate::http::connection;
-use crate::keys::authority::{Authority, NewAuthority, Validity, host_of, pin_of, pin_of_pem, validity_of};
+use crate::keys::ca::{
+    CertificateAuthority, NewCa, ValidityPeriod, host_of, pin_of, pin_of_pem, validity_of,
+};
 use crate::keys::keyring::{Keyring, WrapKey, WrapPublicKey};
-use crate::keys::sealed_file::{Contents, Header, Recipient, SealedFile, Sealer, Secret};
+use crate::keys::sealed_file::{
+    Recipient, RecipientSecret, SealedFile, SealedFileHeader, SealedFileKind, SealedFileWriter,
+};
 use crate::keys::token::JoinTokenText;
 use crate::telemetry::log::filter::LogFilter;
-use crate::telemetry::otlp::{self, Signal};
+use crate::telemetry::otlp::{self, OtlpSignal};
 use bytes::Bytes;
 use http::Request;
 use http_body_util::Full;
 use passquorum_containment::contained;
 use passquorum_domain::ports::{Entropy, Vault};
-use passquorum_domain::state::instance::{KeyWrap, Role};
+use passquorum_domain::state::instance::{KeyWrap, NodeRole};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{NodeId, RealmId};
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_raft::PeerIdentity;
 use rustls_pki_types::CertificateDer;
@@ -38,12 +42,12 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::runtime::{self, Runtime};
 use uuid::Uuid;
 
-const REALM: RealmId = RealmId(Uuid::from_u128(7));
+const REALM_ID: RealmId = RealmId(Uuid::from_u128(7));
 
 /// Always returns the same bytes, so that an input always behaves the same.
-struct Fixed;
+struct ConstantEntropy;
 
-impl Entropy for Fixed {
+impl Entropy for ConstantEntropy {
     fn fill(&self, buffer: &mut [u8]) {
         buffer.fill(5);
     }
@@ -65,40 +69,49 @@ pub fn tokens(data: &[u8]) {
     if let Ok(recipient) = text.parse::<Recipient>() {
         assert_eq!(recipient.to_string().parse().ok(), Some(recipient));
     }
-    drop(Secret::of_key_text(text));
+    drop(RecipientSecret::of_key_text(text));
     let _ = host_of(text);
 }
 
 /// Parses the bytes as a sealed value, as a wrap of the realm key and as a public key. Then seals them as clear text,
 /// which must open only for its purpose and context and only unchanged.
 pub fn sealed_values(data: &[u8]) {
-    let ring = Keyring::create(Arc::new(Fixed), REALM);
-    assert!(ring.open(Purpose::Session, b"x", &Sealed(Blob::from(data))).is_err());
-    let own = WrapKey::generate(&Fixed);
+    let ring = Keyring::create(Arc::new(ConstantEntropy), REALM_ID);
+    assert!(ring.open(KeyPurpose::Session, b"x", &Sealed(Blob::from(data))).is_err());
+    let own = WrapKey::generate(&ConstantEntropy);
     let wrap = KeyWrap { generation: 1, wrapped: Blob::from(data) };
-    assert!(Keyring::empty(Arc::new(Fixed)).unwrap_from(&own, REALM, &wrap, 1).is_err());
+    assert!(Keyring::empty(Arc::new(ConstantEntropy)).unwrap_from(&own, REALM_ID, &wrap, 1).is_err());
     if let Some(public) = data.first_chunk().and_then(WrapPublicKey::from_bytes) {
         drop(ring.wrap_for(&public));
     }
-    let sealed = ring.seal(Purpose::Profile, data, data).expect("the ring holds a key");
-    assert_eq!(ring.open(Purpose::Profile, data, &sealed).expect("it opens").as_slice(), data);
-    assert!(ring.open(Purpose::Session, data, &sealed).is_err());
+    let sealed = ring.seal(KeyPurpose::Profile, data, data).expect("the ring holds a key");
+    assert_eq!(ring.open(KeyPurpose::Profile, data, &sealed).expect("it opens").as_slice(), data);
+    assert!(ring.open(KeyPurpose::Session, data, &sealed).is_err());
     let mut changed = sealed.0.as_bytes().to_vec();
     let place = data.first().map_or(0, |first| usize::from(*first) % changed.len());
     if let Some(byte) = changed.get_mut(place) {
         *byte ^= 1;
     }
-    assert!(ring.open(Purpose::Profile, data, &Sealed(Blob::from(changed))).is_err());
+    assert!(ring.open(KeyPurpose::Profile, data, &Sealed(Blob::from(changed))).is_err());
 }
 
-fn header(recipient: Recipient) -> Header {
+fn header(recipient: Recipient) -> SealedFileHeader {
     let program = "0.1.0".to_owned();
     let at = Timestamp(1_800_000_000_000);
-    Header { contents: Contents::Backup, program, realm: REALM, epoch: 1, term: 2, index: 30, at, recipient }
+    SealedFileHeader {
+        contents: SealedFileKind::Backup,
+        program,
+        realm: REALM_ID,
+        epoch: 1,
+        term: 2,
+        index: 30,
+        at,
+        recipient,
+    }
 }
 
 fn sealed_file(key: &WrapKey, clear: &[u8]) -> Vec<u8> {
-    let begun = Sealer::begin(Vec::new(), &header(Recipient::of_key(key)), &Fixed);
+    let begun = SealedFileWriter::begin(Vec::new(), &header(Recipient::of_key(key)), &ConstantEntropy);
     let mut file = begun.expect("memory takes everything");
     file.write_all(clear).and_then(|()| file.finish()).expect("memory takes everything")
 }
@@ -106,10 +119,10 @@ fn sealed_file(key: &WrapKey, clear: &[u8]) -> Vec<u8> {
 /// Parses the bytes as a sealed file and as the contents of a backup. Then seals them as clear text, which must open
 /// only from the unchanged file.
 pub fn sealed_files(data: &[u8]) {
-    let key = WrapKey::generate(&Fixed);
+    let key = WrapKey::generate(&ConstantEntropy);
     let read = |bytes: &[u8]| {
         let file = SealedFile::read(bytes)?;
-        file.open(&key, Contents::Backup)?.read_all(data.len())
+        file.open(&key, SealedFileKind::Backup)?.read_all(data.len())
     };
     drop(read(data));
     let mut file = sealed_file(&key, data);
@@ -122,9 +135,9 @@ pub fn sealed_files(data: &[u8]) {
     assert!(read(&file).is_err());
 }
 
-static AUTHORITY: LazyLock<Authority> = LazyLock::new(|| {
-    let new = NewAuthority::create(REALM, Timestamp(1_800_000_000_000)).expect("an authority is made");
-    Authority::open(&new.certificate, &new.key).expect("its own parts open it")
+static REALM_CA: LazyLock<CertificateAuthority> = LazyLock::new(|| {
+    let new = NewCa::create(REALM_ID, Timestamp(1_800_000_000_000)).expect("an authority is made");
+    CertificateAuthority::open(&new.certificate, &new.key).expect("its own parts open it")
 });
 
 /// Parses a certificate in DER or PEM, and a signing request.
@@ -134,11 +147,11 @@ pub fn certificates(data: &[u8]) {
     let _ = validity_of(&der);
     let Ok(text) = std::str::from_utf8(data) else { return };
     drop(pin_of_pem(text));
-    let identity = PeerIdentity { realm: REALM, epoch: 1, node: NodeId(4), role: Role::Voter };
-    let valid = Validity::lasting(Timestamp(1_800_000_000_000), Span::hours(1));
+    let identity = PeerIdentity { realm: REALM_ID, epoch: 1, node: NodeId(4), role: NodeRole::Voter };
+    let valid = ValidityPeriod::lasting(Timestamp(1_800_000_000_000), Span::hours(1));
     let hosts = [text.chars().take(300).collect::<String>()];
     for hosts in [&hosts[..], &[]] {
-        drop(AUTHORITY.sign(text, &identity, hosts, [5; 16], valid));
+        drop(REALM_CA.sign(text, &identity, hosts, [5; 16], valid));
     }
 }
 
@@ -191,7 +204,7 @@ static RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
 /// Plays a mail server that sends these bytes, starting with its greeting. The library is contained as in the node,
 /// but a fuzzer still sees its panics.
 pub fn mail_answers(data: &[u8]) {
-    drop(RUNTIME.block_on(contained(mail::fuzzing::answers(data))));
+    drop(RUNTIME.block_on(contained(email::fuzzing::answers(data))));
     // The same bytes as the commands of a client, to the tour's mail server.
     RUNTIME.block_on(commands::Mailbox::default().receive(tokio::io::join(data, tokio::io::sink())));
 }
@@ -212,7 +225,7 @@ pub fn server_answers(data: &[u8]) {
         tokio::join!(asked, said).0
     });
     let body = answer.map_or_else(|_| data.to_vec(), |answer| answer.into_body().to_vec());
-    for signal in [Signal::Logs, Signal::Traces] {
+    for signal in [OtlpSignal::Logs, OtlpSignal::Traces] {
         let _ = otlp::refused(signal, &body);
     }
 }
@@ -227,21 +240,21 @@ mod tests {
     use super::*;
     use crate::keys::sealed_file::key_text;
     use crate::keys::token::TokenSecret;
-    use passquorum_domain::state::State;
+    use passquorum_domain::state::RealmState;
     use passquorum_domain::types::ids::JoinTokenId;
 
     #[test]
     fn every_input_of_tokens_passes() {
         let token = JoinTokenText {
             id: JoinTokenId(Uuid::from_u128(9)),
-            secret: TokenSecret::draw(&Fixed),
+            secret: TokenSecret::draw(&ConstantEntropy),
             pin: [3; 32],
         };
         let seeds = vec![
             ("join", token.reveal().into_bytes()),
             ("address", b"[::1]:7400".to_vec()),
-            ("recipient", Recipient::of_key(&WrapKey::generate(&Fixed)).to_string().into_bytes()),
-            ("key", key_text(&WrapKey::generate(&Fixed)).as_bytes().to_vec()),
+            ("recipient", Recipient::of_key(&WrapKey::generate(&ConstantEntropy)).to_string().into_bytes()),
+            ("key", key_text(&WrapKey::generate(&ConstantEntropy)).as_bytes().to_vec()),
             ("url", b"https://pw.example.com:8443/".to_vec()),
         ];
         replay("tokens", tokens, seeds);
@@ -249,9 +262,9 @@ mod tests {
 
     #[test]
     fn every_input_of_sealed_values_passes() {
-        let other = Keyring::create(Arc::new(Fixed), RealmId(Uuid::from_u128(8)));
-        let sealed = other.seal(Purpose::Session, b"x", b"clear").unwrap();
-        let wrap = other.wrap_for(&WrapKey::generate(&Fixed).public()).unwrap();
+        let other = Keyring::create(Arc::new(ConstantEntropy), RealmId(Uuid::from_u128(8)));
+        let sealed = other.seal(KeyPurpose::Session, b"x", b"clear").unwrap();
+        let wrap = other.wrap_for(&WrapKey::generate(&ConstantEntropy).public()).unwrap();
         let seeds = vec![
             ("sealed", sealed.0.as_bytes().to_vec()),
             ("wrap", wrap.wrapped.as_bytes().to_vec()),
@@ -262,12 +275,12 @@ mod tests {
 
     #[test]
     fn every_input_of_sealed_files_passes() {
-        let key = WrapKey::generate(&Fixed);
+        let key = WrapKey::generate(&ConstantEntropy);
         let header = header(Recipient::of_key(&key));
-        let begun = Sealer::begin(Vec::new(), &header, &Fixed).unwrap();
+        let begun = SealedFileWriter::begin(Vec::new(), &header, &ConstantEntropy).unwrap();
         let wrap = KeyWrap { generation: 1, wrapped: Blob::from(&b"wrapped"[..]) };
-        let whole = crate::background::backup::write(begun, &State::default(), wrap).unwrap();
-        let opened = SealedFile::read(whole.as_slice()).unwrap().open(&key, Contents::Backup).unwrap();
+        let whole = crate::background::backup::write(begun, &RealmState::default(), wrap).unwrap();
+        let opened = SealedFile::read(whole.as_slice()).unwrap().open(&key, SealedFileKind::Backup).unwrap();
         let records = opened.read_all(1 << 20).unwrap().to_vec();
         replay(
             "sealed_files",
@@ -290,7 +303,7 @@ mod tests {
                      451-4.7.1 come\r\n451 4.7.1 back later\r\n";
         let sends = "EHLO n\r\nDATA\r\nSubject: s\r\n\r\n..text\r\n.\r\nQUIT\r\n";
         let seeds = [("sends", sends), ("takes", takes), ("blanks", blanks), ("later", later)];
-        let taken = RUNTIME.block_on(mail::fuzzing::answers(takes.as_bytes()));
+        let taken = RUNTIME.block_on(email::fuzzing::answers(takes.as_bytes()));
         assert_eq!(taken, Ok(()), "the seed leads through a whole conversation");
         replay(
             "mail_answers",

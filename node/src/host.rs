@@ -9,4 +9,4 @@ pub(crate) mod fake_consensus;
 pub mod key_protection;
 pub mod pid_file;
 pub mod secret_file;
-pub mod stop;
+pub mod shutdown;

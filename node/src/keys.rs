@@ -1,8 +1,8 @@
 //! Keys and certificates: the first keys of a realm, its key ring, key rotation and authority; the node's own keys
 //! and the renewal of its certificates; tokens; and files that are sealed for a recipient.
 
-pub mod authority;
 pub mod bootstrap;
+pub mod ca;
 pub mod certifier;
 pub mod key_admin;
 pub mod keyring;

@@ -6,7 +6,7 @@ use clap::Parser;
 use passquorum_allocator as _;
 use passquorum_glibc as _;
 use passquorum_node::cli::args::Cli;
-use passquorum_node::cli::commands::{self, Exit};
+use passquorum_node::cli::commands::{self, CliExitCode};
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
@@ -16,8 +16,10 @@ fn main() -> ExitCode {
         Err(error) => {
             // If even this cannot be printed, nothing more can be done.
             let _ = error.print();
-            return ExitCode::from(if error.use_stderr() { Exit::Usage } else { Exit::Done }.code());
+            return ExitCode::from(
+                if error.use_stderr() { CliExitCode::Usage } else { CliExitCode::Success }.code(),
+            );
         }
     };
-    ExitCode::from(commands::run(cli, manual::PAGES).code())
+    ExitCode::from(commands::run(cli, manual::MANUAL_PAGES).code())
 }

@@ -13,7 +13,7 @@ macro_rules! page {
     };
 }
 
-pub(crate) const PAGES: &[ManualPage] = &[
+pub(crate) const MANUAL_PAGES: &[ManualPage] = &[
     page!("admin-site"),
     page!("active-directory", "/admin/connections"),
     page!("after-a-breach", "/admin/breach"),
@@ -63,7 +63,7 @@ pub(crate) const PAGES: &[ManualPage] = &[
 mod tests {
     #[test]
     fn each_page_has_the_pictures_that_it_shows() {
-        for page in super::PAGES {
+        for page in super::MANUAL_PAGES {
             let shown =
                 page.text.split("![").skip(1).filter_map(|rest| rest.split_once("](")?.1.split(')').next());
             assert!(shown.eq(page.pictures.iter().map(|(name, _)| *name)), "{}", page.name);

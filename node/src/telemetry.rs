@@ -6,8 +6,8 @@ pub mod metrics;
 pub mod otlp;
 
 pub(crate) mod audit_log;
+pub(crate) mod instrumented;
 pub(crate) mod monitoring;
-pub(crate) mod observed;
 pub(crate) mod request_count;
 
 mod component;

@@ -8,39 +8,41 @@ mod reverse_stream;
 pub mod rogue;
 mod service;
 
-use crate::cluster::error::StartError;
-use crate::duties::{announce, commits, comparison, engines, introduction, leader, snapshots, states};
+use crate::cluster::error::ClusterStartError;
 use crate::election::{self, leadership};
 use crate::gateway::GatewayDispatcher;
-use crate::integrity::evidence::Evidence;
+use crate::integrity::evidence::DivergenceEvidence;
 use crate::integrity::store::{ExpulsionReason, IntegrityStore};
-use crate::integrity::{Integrity, store};
-use crate::member::certifier::Certifier;
+use crate::integrity::{IntegrityMonitor, store};
+use crate::member::certificate_signer::CertificateSigner;
 use crate::member::leader_contact::LeaderContact;
-use crate::member::tuning::Tuning;
+use crate::member::tuning::RaftTuning;
 use crate::member::{Member, proposals, read_index, status};
 use crate::net::Net;
-use crate::replication::network::{HeldBack, Network};
+use crate::replication::network::{DeferredCommit, NetworkFactory};
 use crate::replication::state_machine::Replica;
-use crate::replication::witness::Witnesses;
-use crate::transport::client::Peers;
+use crate::replication::witness::WitnessTable;
+use crate::tasks::{
+    announce, commits, comparison, engines, introduction, leader, snapshots, state_publisher,
+};
+use crate::transport::client::PeerPool;
 use crate::transport::handshake_limiter::HandshakeLimiter;
-use crate::transport::server::{self, Service};
+use crate::transport::server::{self, PeerService};
 use crate::transport::tls::PeerTls;
 use crate::types::{NodeInfo, TypeConfig};
-use crate::wire::introduction::{Introduction, Reach};
-use crate::wire::{Change, Renew};
+use crate::wire::introduction::{HighWaterMark, IntroductionRequest};
+use crate::wire::{MembershipChange, RenewalRequest};
 use openraft::Raft;
 use openraft::error::{InitializeError, RaftError};
 use openraft::storage::RaftLogStorage as _;
 use passquorum_domain::ports::{Clock, Leadership, MembershipError};
-use passquorum_domain::rate_limit::Refusals;
-use passquorum_domain::state::State;
+use passquorum_domain::rate_limit::RefusalCounters;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_storage::Store;
+use passquorum_storage::RaftStore;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::AtomicBool;
 use std::sync::{Arc, Mutex as StdMutex, OnceLock, PoisonError};
@@ -50,9 +52,9 @@ use tokio::task::JoinSet;
 use tokio::time::timeout;
 
 /// The time limit for transferring leadership when a leader stops.
-const HAND_OVER: Duration = Duration::from_secs(5);
+const TRANSFER_TIMEOUT: Duration = Duration::from_secs(5);
 /// The time limit for Raft to release the storage.
-const RELEASE: Duration = Duration::from_secs(5);
+const STORAGE_RELEASE_TIMEOUT: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Clone)]
 pub struct ClusterSettings {
@@ -60,7 +62,7 @@ pub struct ClusterSettings {
     /// The `host:port` on which to listen for peers.
     pub listen: String,
     /// Times and sizes, which must be the same on every node.
-    pub tuning: Tuning,
+    pub tuning: RaftTuning,
     /// The address at which peers reach this node.
     pub address: HostPort,
     /// Whether this node may start an election. Only voters may.
@@ -69,7 +71,7 @@ pub struct ClusterSettings {
 
 /// The state of a member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Phase {
+pub enum MemberPhase {
     /// It takes part in the cluster.
     Running,
     /// It was removed from the realm, and its id is never used again.
@@ -85,7 +87,7 @@ pub enum Phase {
     Stopped,
 }
 
-impl From<ExpulsionReason> for Phase {
+impl From<ExpulsionReason> for MemberPhase {
     fn from(standing: ExpulsionReason) -> Self {
         match standing {
             ExpulsionReason::Diverged(_) => Self::Diverged,
@@ -96,7 +98,7 @@ impl From<ExpulsionReason> for Phase {
 
 /// Identifies an entry of the log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Applied {
+pub struct AppliedLogId {
     pub term: u64,
     pub leader: NodeId,
     pub index: u64,
@@ -104,10 +106,10 @@ pub struct Applied {
 
 /// What a member has applied at one moment.
 #[derive(Debug, Clone)]
-pub struct Progress {
-    pub state: Arc<State>,
+pub struct MemberProgress {
+    pub state: Arc<RealmState>,
     /// The last entry that is applied in this state.
-    pub applied: Option<Applied>,
+    pub applied: Option<AppliedLogId>,
     /// The voters, as of that entry.
     pub voters: BTreeSet<NodeId>,
     /// The members, as of that entry.
@@ -117,8 +119,8 @@ pub struct Progress {
 /// A member of the cluster. Call [`Cluster::stop`] to end it.
 pub struct Cluster {
     pub(crate) member: Arc<Member>,
-    states: watch::Receiver<Arc<State>>,
-    phase: watch::Sender<Phase>,
+    states: watch::Receiver<Arc<RealmState>>,
+    phase: watch::Sender<MemberPhase>,
     tasks: StdMutex<JoinSet<()>>,
 }
 
@@ -127,52 +129,52 @@ impl Cluster {
     /// [`Cluster::initialize`].
     ///
     /// # Errors
-    /// Returns [`StartError`].
+    /// Returns [`ClusterStartError`].
     pub async fn start(
         settings: ClusterSettings,
-        mut store: Store<TypeConfig, Replica>,
+        mut store: RaftStore<TypeConfig, Replica>,
         net: Arc<dyn Net>,
         tls: Arc<PeerTls>,
         clock: Arc<dyn Clock>,
-    ) -> Result<Arc<Self>, StartError> {
+    ) -> Result<Arc<Self>, ClusterStartError> {
         let ClusterSettings { node, listen, tuning, address, elections } = settings;
         let config = tuning.config()?;
         let identity = tls.identity();
         if identity.node != node {
-            return Err(StartError::OtherNode { node, certified: identity.node });
+            return Err(ClusterStartError::OtherNode { node, certified: identity.node });
         }
         let published = store.state.subscribe();
         let state = published.borrow().machine.state();
         if state.instance(node).is_some_and(|own| own.is_removed()) {
-            return Err(StartError::Removed(node));
+            return Err(ClusterStartError::Removed(node));
         }
         if state.level() > FeatureLevel::CURRENT {
-            return Err(StartError::ProgramTooOld { level: state.level() });
+            return Err(ClusterStartError::ProgramTooOld { level: state.level() });
         }
         let records = store.log.records();
         match store::standing(&records)? {
             None => {}
-            Some(ExpulsionReason::Diverged(index)) => return Err(StartError::Diverged { index }),
-            Some(ExpulsionReason::Outdated) => return Err(StartError::Outdated),
+            Some(ExpulsionReason::Diverged(index)) => return Err(ClusterStartError::Diverged { index }),
+            Some(ExpulsionReason::Outdated) => return Err(ClusterStartError::Outdated),
         }
         let listener = net
             .listen(&listen)
             .await
-            .map_err(|source| StartError::Listen { address: listen.clone(), source })?;
+            .map_err(|source| ClusterStartError::Listen { address: listen.clone(), source })?;
         store.log.belong_to(node.0);
         let incarnations = store::begin_incarnation(&records)?;
-        let witnesses = Arc::new(Witnesses::load(&records)?);
+        let witnesses = Arc::new(WitnessTable::load(&records)?);
         drop(records);
         // Must be read before Raft starts, because Raft may add an entry.
-        let vote = store.log.read_vote().await.map_err(|e| StartError::Raft(e.to_string()))?;
-        let reach = Reach::of_disk(vote, store.log.last_log_id(), published.borrow().last_applied);
-        let introduction = Introduction { incarnations, reach };
-        let refusals = Refusals::new(Arc::clone(&clock));
-        let peers = Arc::new(Peers::new(net, Arc::clone(&tls), Arc::clone(&refusals)));
+        let vote = store.log.read_vote().await.map_err(|e| ClusterStartError::Raft(e.to_string()))?;
+        let reach = HighWaterMark::of_disk(vote, store.log.last_log_id(), published.borrow().last_applied);
+        let introduction = IntroductionRequest { incarnations, reach };
+        let refusals = RefusalCounters::new(Arc::clone(&clock));
+        let peers = Arc::new(PeerPool::new(net, Arc::clone(&tls), Arc::clone(&refusals)));
         let durable = store.log.durable();
         let engine = store.log.engine();
-        let held_back = HeldBack::new();
-        let network = Network {
+        let held_back = DeferredCommit::new();
+        let network = NetworkFactory {
             peers: Arc::clone(&peers),
             witnesses: Arc::clone(&witnesses),
             durable: durable.clone(),
@@ -181,7 +183,7 @@ impl Cluster {
         let books = IntegrityStore::open(&mut store.log).await;
         let raft = Raft::new(node.0, Arc::new(config), network, store.log, store.state)
             .await
-            .map_err(|e| StartError::Raft(e.to_string()))?;
+            .map_err(|e| ClusterStartError::Raft(e.to_string()))?;
         let (leaders, leadership) = watch::channel(Leadership::default());
         let limiter = HandshakeLimiter::new(Arc::clone(&refusals), Arc::clone(&clock));
         let (reads, rounds) = read_index::gate(Arc::clone(&refusals));
@@ -211,12 +213,12 @@ impl Cluster {
             electing: Default::default(),
             changing: Default::default(),
             admitting: Default::default(),
-            integrity: Integrity::new(books, peers, witnesses),
+            integrity: IntegrityMonitor::new(books, peers, witnesses),
             certifier: OnceLock::new(),
             history: OnceLock::new(),
         });
         let (state_sender, states) = watch::channel(state);
-        let phase = watch::Sender::new(Phase::Running);
+        let phase = watch::Sender::new(MemberPhase::Running);
         let mut tasks = JoinSet::new();
         tasks.spawn(commits::run(held_back, Arc::downgrade(&member), durable));
         tasks.spawn(election::run(Arc::downgrade(&member)));
@@ -233,10 +235,10 @@ impl Cluster {
         if member.own_engine().is_some() {
             tasks.spawn(engines::run(Arc::downgrade(&member)));
         }
-        tasks.spawn(states::run(Arc::clone(&member), state_sender));
+        tasks.spawn(state_publisher::run(Arc::clone(&member), state_sender));
         tasks.spawn(snapshots::run(Arc::downgrade(&member), states.clone()));
         tasks.spawn(watch_phase(Arc::clone(&member), phase.clone()));
-        let service: Arc<dyn Service> = Arc::clone(&member) as Arc<dyn Service>;
+        let service: Arc<dyn PeerService> = Arc::clone(&member) as Arc<dyn PeerService>;
         tasks.spawn(server::listen(listener, limiter, tls, service));
         Ok(Arc::new(Self { member, states, phase, tasks: StdMutex::new(tasks) }))
     }
@@ -244,22 +246,22 @@ impl Cluster {
     /// Makes a cluster of this node, which others can then join. Returns once the node leads.
     ///
     /// # Errors
-    /// Returns [`StartError::AlreadyInitialized`], or Raft refuses.
-    pub async fn initialize(&self, cluster_address: &str) -> Result<(), StartError> {
+    /// Returns [`ClusterStartError::AlreadyInitialized`], or Raft refuses.
+    pub async fn initialize(&self, cluster_address: &str) -> Result<(), ClusterStartError> {
         let info = NodeInfo { cluster_address: cluster_address.to_owned() };
         let members = BTreeMap::from([(self.member.node.0, info)]);
         match self.member.raft.initialize(members).await {
             Ok(()) => {}
             Err(RaftError::APIError(InitializeError::NotAllowed(_))) => {
-                return Err(StartError::AlreadyInitialized);
+                return Err(ClusterStartError::AlreadyInitialized);
             }
-            Err(error) => return Err(StartError::Raft(error.to_string())),
+            Err(error) => return Err(ClusterStartError::Raft(error.to_string())),
         }
         let mut leadership = self.leadership();
         let leads = leadership.wait_for(|now| now.leader == Some(self.member.node));
         match timeout(self.member.tuning.patience, leads).await {
             Ok(Ok(_)) => Ok(()),
-            _ => Err(StartError::Raft("the first node did not become leader in time".into())),
+            _ => Err(ClusterStartError::Raft("the first node did not become leader in time".into())),
         }
     }
 
@@ -268,12 +270,12 @@ impl Cluster {
     /// # Errors
     /// Returns [`MembershipError`].
     pub async fn add_learner(&self, node: NodeId, cluster_address: &str) -> Result<(), MembershipError> {
-        let change = Change::AddLearner { node, cluster_address: cluster_address.to_owned() };
+        let change = MembershipChange::AddLearner { node, cluster_address: cluster_address.to_owned() };
         self.member.change(change).await.map(drop)
     }
 
     /// Sets the certifier that this member uses while it leads. Only the first call has an effect.
-    pub fn certify_with(&self, certifier: Arc<dyn Certifier>) {
+    pub fn certify_with(&self, certifier: Arc<dyn CertificateSigner>) {
         self.member.certifier.get_or_init(|| certifier);
     }
 
@@ -283,7 +285,7 @@ impl Cluster {
     /// # Errors
     /// Returns [`MembershipError`]. Nothing was changed then, but there may be an audit record.
     pub async fn renew_certificate(&self, csr: String, actor: Actor) -> Result<String, MembershipError> {
-        self.member.renew(Renew { csr, actor }).await
+        self.member.renew(RenewalRequest { csr, actor }).await
     }
 
     /// Signs a certificate for this node's key on this node itself, for the case that the old one has expired and
@@ -297,18 +299,18 @@ impl Cluster {
 
     /// Has the state after each applied batch. It notifies of several batches together.
     #[must_use]
-    pub fn states(&self) -> watch::Receiver<Arc<State>> {
+    pub fn states(&self) -> watch::Receiver<Arc<RealmState>> {
         self.states.clone()
     }
 
     /// The state that this member has applied, with the membership at that time.
     #[must_use]
-    pub fn progress(&self) -> Progress {
+    pub fn progress(&self) -> MemberProgress {
         let published = self.member.published.borrow().clone();
         let membership = published.membership.membership();
-        Progress {
+        MemberProgress {
             state: published.machine.state(),
-            applied: published.last_applied.map(|id| Applied {
+            applied: published.last_applied.map(|id| AppliedLogId {
                 term: id.leader_id.term,
                 leader: NodeId(id.leader_id.node_id),
                 index: id.index,
@@ -320,7 +322,7 @@ impl Cluster {
 
     /// Counts what this node refused because of a limit. Other parts of the node use the same counter.
     #[must_use]
-    pub fn refusals(&self) -> Arc<Refusals> {
+    pub fn refusals(&self) -> Arc<RefusalCounters> {
         Arc::clone(&self.member.refusals)
     }
 
@@ -331,13 +333,13 @@ impl Cluster {
 
     /// The state of this member. The process should end when it is not running any more.
     #[must_use]
-    pub fn phase(&self) -> watch::Receiver<Phase> {
+    pub fn phase(&self) -> watch::Receiver<MemberPhase> {
         self.phase.subscribe()
     }
 
     /// The evidence, if this member has diverged.
     #[must_use]
-    pub fn evidence(&self) -> Option<Arc<Evidence>> {
+    pub fn evidence(&self) -> Option<Arc<DivergenceEvidence>> {
         self.member.integrity.evidence.borrow().clone()
     }
 
@@ -355,7 +357,7 @@ impl Cluster {
     /// Stops in order. A leader first transfers leadership, if there is another voter.
     pub async fn stop(&self) {
         if self.member.leads() && self.member.voters().len() > 1 {
-            match timeout(HAND_OVER, self.member.hand_over(None)).await {
+            match timeout(TRANSFER_TIMEOUT, self.member.hand_over(None)).await {
                 Ok(Ok(leader)) => tracing::info!(%leader, "transferred leadership"),
                 Ok(Err(error)) => tracing::warn!(%error, "could not transfer leadership"),
                 Err(_) => tracing::warn!("could not transfer leadership in time"),
@@ -366,7 +368,8 @@ impl Cluster {
 
     /// Stops at once. To the other members this looks like a crash.
     pub async fn halt(&self) {
-        self.phase.send_if_modified(|phase| std::mem::replace(phase, Phase::Stopped) != Phase::Stopped);
+        self.phase
+            .send_if_modified(|phase| std::mem::replace(phase, MemberPhase::Stopped) != MemberPhase::Stopped);
         let mut tasks = std::mem::take(&mut *self.tasks.lock().unwrap_or_else(PoisonError::into_inner));
         tasks.shutdown().await;
         self.member.peers.close();
@@ -377,14 +380,14 @@ impl Cluster {
         // The storage is released when the last publisher of the state is gone.
         let mut published = self.member.published.clone();
         let released = async { while published.changed().await.is_ok() {} };
-        if timeout(RELEASE, released).await.is_err() {
+        if timeout(STORAGE_RELEASE_TIMEOUT, released).await.is_err() {
             tracing::warn!("the storage is still in use after shutdown");
         }
     }
 }
 
 /// Takes a member out of service when it was removed or its storage has failed.
-async fn watch_phase(member: Arc<Member>, phase: watch::Sender<Phase>) {
+async fn watch_phase(member: Arc<Member>, phase: watch::Sender<MemberPhase>) {
     let mut metrics = member.metrics.clone();
     let mut published = member.published.clone();
     let mut outcast = member.peers.outcast();
@@ -402,17 +405,17 @@ async fn watch_phase(member: Arc<Member>, phase: watch::Sender<Phase>) {
         let next = if let Some(standing) = standing {
             Some(standing.into())
         } else if removed_here || *outcast.borrow_and_update() {
-            Some(Phase::Removed)
+            Some(MemberPhase::Removed)
         } else if too_old {
-            Some(Phase::ProgramTooOld)
+            Some(MemberPhase::ProgramTooOld)
         } else if gone || metrics.borrow_and_update().running_state.is_err() {
-            Some(Phase::Failed)
+            Some(MemberPhase::Failed)
         } else {
             None
         };
         if let Some(next) = next {
             phase.send_if_modified(|phase| {
-                let running = *phase == Phase::Running;
+                let running = *phase == MemberPhase::Running;
                 if running {
                     *phase = next;
                 }
@@ -430,7 +433,7 @@ async fn watch_phase(member: Arc<Member>, phase: watch::Sender<Phase>) {
             changed = condemned.changed() => changed.is_err(),
         };
         if gone {
-            drop(timeout(RELEASE, metrics.wait_for(|now| now.running_state.is_err())).await);
+            drop(timeout(STORAGE_RELEASE_TIMEOUT, metrics.wait_for(|now| now.running_state.is_err())).await);
         }
     }
 }

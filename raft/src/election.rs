@@ -13,16 +13,16 @@
 //! one. openraft would continue, since it does not wait for the leader's disk. Without heartbeats the leader soon loses its
 //! quorum, and answers no reads either.
 //!
-//! Learners never start an election. Time and randomness come from the runtime and from [`Jitter`], so that a
+//! Learners never start an election. Time and randomness come from the runtime and from [`JitterRng`], so that a
 //! simulation can repeat a run.
 
 pub(crate) mod leadership;
 mod transfer;
 
 use crate::member::Member;
-use crate::member::tuning::Tuning;
-use crate::transport::request::Request;
-use crate::types::Jitter;
+use crate::member::tuning::RaftTuning;
+use crate::transport::request::PeerRequestKind;
+use crate::types::JitterRng;
 use crate::wire::{PreVoteRequest, PreVoteResponse};
 use futures::StreamExt;
 use futures::stream::FuturesUnordered;
@@ -36,7 +36,7 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep_until, timeout_at};
 
 /// When this node starts an election after the last contact with a leader.
-struct Silence {
+struct ElectionTimer {
     since: Instant,
     /// If the leader is silent.
     full: Instant,
@@ -45,7 +45,7 @@ struct Silence {
     dead: bool,
 }
 
-impl Silence {
+impl ElectionTimer {
     fn begin(member: &Member, since: Instant) -> Self {
         let tuning = &member.tuning;
         let full = if member.votes_alone() && !member.is_candidate() {
@@ -66,7 +66,7 @@ impl Silence {
     /// Delays the next attempt by a random time, so that two nodes which tried at once do not collide again. A
     /// pre-vote alone has no effect on others and may be repeated soon.
     fn rest(&mut self, member: &Member, opened_a_term: bool) {
-        let Tuning { heartbeat, election_min, .. } = member.tuning;
+        let RaftTuning { heartbeat, election_min, .. } = member.tuning;
         let span = if opened_a_term {
             drawn(election_min / 2, election_min)
         } else {
@@ -79,13 +79,13 @@ impl Silence {
 
 /// A random time between `min` and `max`.
 fn drawn(min: Duration, max: Duration) -> Duration {
-    min + (max.saturating_sub(min)).mul_f64(Jitter.gen_range(0.0..=1.0))
+    min + (max.saturating_sub(min)).mul_f64(JitterRng.gen_range(0.0..=1.0))
 }
 
 /// Watches the leader as long as the member lives.
 pub(crate) async fn run(member: Weak<Member>) {
-    let mut silence: Option<Silence> = None;
-    let mut disk = Disk { since: Instant::now(), durable: None, silenced: false };
+    let mut silence: Option<ElectionTimer> = None;
+    let mut disk = DiskWatchdog { since: Instant::now(), durable: None, silenced: false };
     loop {
         let wake = {
             let Some(member) = member.upgrade() else { return };
@@ -95,7 +95,7 @@ pub(crate) async fn run(member: Weak<Member>) {
                 let last = member.leader_contact.last();
                 let silence = match &mut silence {
                     Some(silence) if silence.since == last => silence,
-                    old => old.insert(Silence::begin(&member, last)),
+                    old => old.insert(ElectionTimer::begin(&member, last)),
                 };
                 let overdue = last + member.tuning.heartbeat * 3 / 2;
                 if now >= silence.due() {
@@ -121,13 +121,13 @@ pub(crate) async fn run(member: Weak<Member>) {
 }
 
 /// Watches the disk of a leader.
-struct Disk {
+struct DiskWatchdog {
     since: Instant,
     durable: Option<LogId<u64>>,
     silenced: bool,
 }
 
-impl Disk {
+impl DiskWatchdog {
     /// Stops the heartbeats of a leader whose disk writes are stalled, and resumes them when the disk writes again.
     fn observe(&mut self, member: &Member) {
         let now = Instant::now();
@@ -214,7 +214,8 @@ impl Member {
                 let peer = self.peer(NodeId(voter), self.address_of(NodeId(voter))?);
                 let within = self.tuning.lease();
                 Some(async move {
-                    let answer = peer.ask::<_, PreVoteResponse>(Request::PreVote, question, within).await;
+                    let answer =
+                        peer.ask::<_, PreVoteResponse>(PeerRequestKind::PreVote, question, within).await;
                     (voter, answer.is_ok_and(|answer| answer.0))
                 })
             })

@@ -13,14 +13,14 @@ pub use disk::{snapshots, stored_state};
 pub use peer::{identities, peer_frames, peer_messages};
 pub use sequence::commands;
 
-use passquorum_storage::codec::{self, Kind};
+use passquorum_storage::codec::{self, PayloadKind};
 use serde::ser::SerializeTuple;
 use serde::{Serialize, Serializer};
 
 /// Bytes that are encoded unchanged: a tuple has no length in front.
-struct Raw<'a>(&'a [u8]);
+struct RawBytes<'a>(&'a [u8]);
 
-impl Serialize for Raw<'_> {
+impl Serialize for RawBytes<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let mut tuple = serializer.serialize_tuple(self.0.len())?;
         self.0.iter().try_for_each(|byte| tuple.serialize_element(byte))?;
@@ -29,8 +29,8 @@ impl Serialize for Raw<'_> {
 }
 
 /// A valid envelope with any payload.
-fn enveloped(kind: Kind, payload: &[u8]) -> Vec<u8> {
-    codec::encode(kind, &Raw(payload)).expect("a fuzzer's input is small")
+fn enveloped(kind: PayloadKind, payload: &[u8]) -> Vec<u8> {
+    codec::encode(kind, &RawBytes(payload)).expect("a fuzzer's input is small")
 }
 
 /// Splits an input into parts, each after its length (u16, little-endian). The last one may be shorter.

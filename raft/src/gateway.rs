@@ -9,14 +9,14 @@
 //! that is cut off from the other voters. Such a voter is tried last for a while, and a step that is safe to repeat
 //! is sent to the next one.
 
-use crate::transport::client::{CallError, Peers};
+use crate::transport::client::{CallError, PeerPool};
 use crate::transport::refuse::refuse;
-use crate::transport::request::{MAX_ANSWER, Request};
-use crate::wire::{Answered, Message};
+use crate::transport::request::{MAX_RESPONSE_BYTES, PeerRequestKind};
+use crate::wire::{GatewayResponse, WireMessage};
 use async_trait::async_trait;
 use bytes::Bytes;
 use passquorum_domain::ports::Clock;
-use passquorum_domain::rate_limit::{Limit, Refusals, SourceSemaphore, Window};
+use passquorum_domain::rate_limit::{LimitKind, RefusalCounters, SourceSemaphore, WindowLimiter};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,17 +27,17 @@ use tokio::sync::RwLock;
 use zeroize::Zeroizing;
 
 /// How many steps of one node a voter runs at the same time.
-const AT_A_TIME: usize = 64;
-/// How many steps of one node a voter accepts within [`STEPS_WITHIN`].
-const STEPS: u32 = 1200;
-const STEPS_WITHIN: Span = Span::seconds(10);
+const MAX_CONCURRENT_STEPS: usize = 64;
+/// How many steps of one node a voter accepts within [`RATE_WINDOW`].
+const MAX_STEPS_PER_WINDOW: u32 = 1200;
+const RATE_WINDOW: Span = Span::seconds(10);
 /// How long a voter that cannot serve anybody is avoided. For steps that must not be repeated the time is twice as
 /// long, so that the voter is first tried again with a step that another voter could repeat.
-const PASSED_OVER: Span = Span::seconds(30);
+const VOTER_COOLDOWN: Span = Span::seconds(30);
 /// The time limit for a voter's answer, which is longer than any call to a directory.
-const ANSWER: Duration = Duration::from_secs(50);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(50);
 /// The largest size of the envelope around an answer.
-const ENVELOPE: usize = 1024;
+const MAX_ENVELOPE_BYTES: usize = 1024;
 
 /// Carries out the steps of users of nodes in the perimeter.
 #[async_trait]
@@ -49,11 +49,11 @@ pub trait Gateway: Send + Sync {
 
 /// Whether a step may be sent again if its outcome is unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Repeat {
+pub enum ResendSafety {
     /// It changes nothing.
-    Harmless,
+    Safe,
     /// It may change something.
-    Never,
+    Unsafe,
 }
 
 /// Why there is no answer from a voter.
@@ -76,21 +76,21 @@ pub(crate) struct GatewayDispatcher {
     /// Whether new steps are refused. Each running step holds a read lock.
     closed: RwLock<bool>,
     places: Arc<SourceSemaphore<NodeId>>,
-    steps: Window<NodeId>,
+    steps: WindowLimiter<NodeId>,
     clock: Arc<dyn Clock>,
-    refusals: Arc<Refusals>,
+    refusals: Arc<RefusalCounters>,
     turn: AtomicUsize,
     /// When each voter last showed that it cannot serve anybody.
     idle: Mutex<BTreeMap<NodeId, Timestamp>>,
 }
 
 impl GatewayDispatcher {
-    pub(crate) fn new(clock: Arc<dyn Clock>, refusals: Arc<Refusals>) -> Self {
+    pub(crate) fn new(clock: Arc<dyn Clock>, refusals: Arc<RefusalCounters>) -> Self {
         Self {
             gateway: OnceLock::new(),
             closed: RwLock::new(false),
-            places: SourceSemaphore::of_each_source(AT_A_TIME),
-            steps: Window::new(STEPS, STEPS_WITHIN),
+            places: SourceSemaphore::of_each_source(MAX_CONCURRENT_STEPS),
+            steps: WindowLimiter::new(MAX_STEPS_PER_WINDOW, RATE_WINDOW),
             clock,
             refusals,
             turn: AtomicUsize::new(0),
@@ -114,16 +114,16 @@ impl GatewayDispatcher {
         self.idle().insert(voter, self.clock.now());
     }
 
-    fn passes_over(&self, voter: NodeId, repeat: Repeat) -> bool {
+    fn passes_over(&self, voter: NodeId, repeat: ResendSafety) -> bool {
         let long = match repeat {
-            Repeat::Harmless => PASSED_OVER,
-            Repeat::Never => Span(PASSED_OVER.0 * 2),
+            ResendSafety::Safe => VOTER_COOLDOWN,
+            ResendSafety::Unsafe => Span(VOTER_COOLDOWN.0 * 2),
         };
         self.idle().get(&voter).is_some_and(|at| self.clock.now().since(*at) < long)
     }
 
     /// All voters, starting with a different one each time. Voters to avoid come last.
-    fn in_turn(&self, voters: &BTreeSet<NodeId>, repeat: Repeat) -> Vec<NodeId> {
+    fn in_turn(&self, voters: &BTreeSet<NodeId>, repeat: ResendSafety) -> Vec<NodeId> {
         let mut voters: Vec<_> = voters.iter().copied().collect();
         if !voters.is_empty() {
             let turn = self.turn.fetch_add(1, Ordering::Relaxed) % voters.len();
@@ -134,10 +134,10 @@ impl GatewayDispatcher {
     }
 
     /// Carries out a step of a node in the perimeter, unless that node has reached its limit.
-    pub(crate) async fn pass(&self, from: NodeId, ask: Zeroizing<Vec<u8>>) -> Answered {
-        let Some(gateway) = self.gateway.get() else { return Answered::NotNow };
+    pub(crate) async fn pass(&self, from: NodeId, ask: Zeroizing<Vec<u8>>) -> GatewayResponse {
+        let Some(gateway) = self.gateway.get() else { return GatewayResponse::NotNow };
         let Some(_open) = self.closed.try_read().ok().filter(|closed| !**closed) else {
-            return Answered::NotNow;
+            return GatewayResponse::NotNow;
         };
         let now = self.clock.now();
         let place = match self.steps.refuses(from, now) {
@@ -145,29 +145,31 @@ impl GatewayDispatcher {
             None => self.places.take(from),
         };
         let Some(_held) = place else {
-            refuse(&self.refusals, Limit::Gateway);
-            return Answered::Busy;
+            refuse(&self.refusals, LimitKind::Gateway);
+            return GatewayResponse::Busy;
         };
         self.steps.count(from, now);
         match gateway.answer(from, ask).await {
-            Some(answer) if answer.len() < MAX_ANSWER - ENVELOPE => Answered::Dealt(answer),
+            Some(answer) if answer.len() < MAX_RESPONSE_BYTES - MAX_ENVELOPE_BYTES => {
+                GatewayResponse::Handled(answer)
+            }
             Some(answer) => {
                 tracing::error!(
                     bytes = answer.len(),
                     "cannot send an answer to a node in the perimeter: it is too large"
                 );
-                Answered::NotNow
+                GatewayResponse::NotNow
             }
-            None => Answered::NotNow,
+            None => GatewayResponse::NotNow,
         }
     }
 
     /// Sends a step to a voter; see `Cluster::ask_a_voter`.
     pub(crate) async fn ask_a_voter(
         &self,
-        peers: &Peers,
+        peers: &PeerPool,
         ask: Zeroizing<Vec<u8>>,
-        repeat: Repeat,
+        repeat: ResendSafety,
         is_cut_off: fn(&[u8]) -> bool,
     ) -> Result<Vec<u8>, GatewayError> {
         let ask = Bytes::from_owner(ask);
@@ -176,27 +178,27 @@ impl GatewayDispatcher {
         let voters = self.in_turn(&peers.lenders().borrow(), repeat);
         for voter in voters {
             // This voter recently gave the same answer, and would take as long to give it again.
-            if useless.is_some() && self.passes_over(voter, Repeat::Never) {
+            if useless.is_some() && self.passes_over(voter, ResendSafety::Unsafe) {
                 continue;
             }
-            let answer = peers.call(voter, "", Request::Gateway, ask.clone(), ANSWER).await;
-            let answer = match answer.as_deref().map(Answered::decode) {
+            let answer = peers.call(voter, "", PeerRequestKind::Gateway, ask.clone(), RESPONSE_TIMEOUT).await;
+            let answer = match answer.as_deref().map(GatewayResponse::decode) {
                 Ok(Ok(answer)) => answer,
                 Err(CallError::NotSent(_) | CallError::Busy | CallError::Refused(_)) => continue,
-                Ok(Err(_)) | Err(CallError::Lost) if repeat == Repeat::Harmless => continue,
+                Ok(Err(_)) | Err(CallError::Lost) if repeat == ResendSafety::Safe => continue,
                 Ok(Err(_)) | Err(CallError::Lost) => return Err(GatewayError::Lost),
             };
             match answer {
-                Answered::Dealt(answer) if is_cut_off(&answer) => {
+                GatewayResponse::Handled(answer) if is_cut_off(&answer) => {
                     self.pass_over(voter);
-                    if repeat == Repeat::Never {
+                    if repeat == ResendSafety::Unsafe {
                         return Ok(answer);
                     }
                     useless = Some(answer);
                 }
-                Answered::Dealt(answer) => return Ok(answer),
-                Answered::Busy => why = GatewayError::Busy,
-                Answered::NotNow => {}
+                GatewayResponse::Handled(answer) => return Ok(answer),
+                GatewayResponse::Busy => why = GatewayError::Busy,
+                GatewayResponse::NotNow => {}
             }
         }
         useless.ok_or(why)
@@ -228,37 +230,38 @@ mod tests {
         let clock = Arc::new(Hand::default());
         let dispatcher = GatewayDispatcher::new(
             Arc::clone(&clock) as _,
-            Refusals::new(Arc::clone(&clock) as Arc<dyn Clock>),
+            RefusalCounters::new(Arc::clone(&clock) as Arc<dyn Clock>),
         );
         assert!(dispatcher.gateway.set(Arc::new(Echo)).is_ok());
         (dispatcher, clock)
     }
 
-    async fn pass(dispatcher: &GatewayDispatcher, node: u64) -> Answered {
+    async fn pass(dispatcher: &GatewayDispatcher, node: u64) -> GatewayResponse {
         dispatcher.pass(NodeId(node), Zeroizing::new(vec![1])).await
     }
 
     #[tokio::test]
     async fn a_node_that_asks_too_much_at_a_time_is_refused_and_another_is_not() {
         let (dispatcher, _) = dispatcher();
-        let held: Vec<_> = (0..AT_A_TIME).map(|_| dispatcher.places.take(NodeId(4)).unwrap()).collect();
-        assert_eq!(pass(&dispatcher, 4).await, Answered::Busy);
-        assert_eq!(dispatcher.refusals.count(Limit::Gateway), 1);
-        assert_eq!(pass(&dispatcher, 5).await, Answered::Dealt(vec![1]));
+        let held: Vec<_> =
+            (0..MAX_CONCURRENT_STEPS).map(|_| dispatcher.places.take(NodeId(4)).unwrap()).collect();
+        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::Busy);
+        assert_eq!(dispatcher.refusals.count(LimitKind::Gateway), 1);
+        assert_eq!(pass(&dispatcher, 5).await, GatewayResponse::Handled(vec![1]));
         drop(held);
-        assert_eq!(pass(&dispatcher, 4).await, Answered::Dealt(vec![1]));
+        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::Handled(vec![1]));
     }
 
     #[tokio::test]
     async fn a_node_that_asks_too_often_is_refused_until_its_time_is_over() {
         let (dispatcher, clock) = dispatcher();
-        for _ in 0..STEPS {
-            assert_eq!(pass(&dispatcher, 4).await, Answered::Dealt(vec![1]));
+        for _ in 0..MAX_STEPS_PER_WINDOW {
+            assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::Handled(vec![1]));
         }
-        assert_eq!(pass(&dispatcher, 4).await, Answered::Busy);
-        assert_eq!(pass(&dispatcher, 5).await, Answered::Dealt(vec![1]), "another node has its own");
-        clock.0.store(STEPS_WITHIN.0, Ordering::Relaxed);
-        assert_eq!(pass(&dispatcher, 4).await, Answered::Dealt(vec![1]));
+        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::Busy);
+        assert_eq!(pass(&dispatcher, 5).await, GatewayResponse::Handled(vec![1]), "another node has its own");
+        clock.0.store(RATE_WINDOW.0, Ordering::Relaxed);
+        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::Handled(vec![1]));
     }
 
     #[test]
@@ -268,18 +271,18 @@ mod tests {
         let last = |repeat| -> BTreeSet<_> {
             (0..3).filter_map(|_| dispatcher.in_turn(&voters, repeat).pop()).collect()
         };
-        assert_eq!(last(Repeat::Never), voters, "in turn");
+        assert_eq!(last(ResendSafety::Unsafe), voters, "in turn");
         let second = BTreeSet::from([NodeId(2)]);
         dispatcher.pass_over(NodeId(2));
-        assert_eq!((last(Repeat::Never), last(Repeat::Harmless)), (second.clone(), second.clone()));
-        clock.0.store(PASSED_OVER.0, Ordering::Relaxed);
-        assert_eq!((last(Repeat::Never), last(Repeat::Harmless)), (second, voters.clone()));
-        clock.0.store(PASSED_OVER.0 * 2, Ordering::Relaxed);
-        assert_eq!(last(Repeat::Never), voters);
+        assert_eq!((last(ResendSafety::Unsafe), last(ResendSafety::Safe)), (second.clone(), second.clone()));
+        clock.0.store(VOTER_COOLDOWN.0, Ordering::Relaxed);
+        assert_eq!((last(ResendSafety::Unsafe), last(ResendSafety::Safe)), (second, voters.clone()));
+        clock.0.store(VOTER_COOLDOWN.0 * 2, Ordering::Relaxed);
+        assert_eq!(last(ResendSafety::Unsafe), voters);
         for voter in &voters {
             dispatcher.pass_over(*voter);
         }
-        assert_eq!(last(Repeat::Never), voters, "there is no better one");
+        assert_eq!(last(ResendSafety::Unsafe), voters, "there is no better one");
     }
 
     /// Answers when the test allows it.
@@ -296,7 +299,7 @@ mod tests {
     #[tokio::test]
     async fn a_node_that_stops_ends_the_steps_that_are_under_way_and_begins_none() {
         let clock: Arc<dyn Clock> = Arc::new(Hand::default());
-        let dispatcher = GatewayDispatcher::new(Arc::clone(&clock), Refusals::new(clock));
+        let dispatcher = GatewayDispatcher::new(Arc::clone(&clock), RefusalCounters::new(clock));
         let slow = Arc::new(Slow(Semaphore::new(0)));
         assert!(dispatcher.gateway.set(Arc::clone(&slow) as _).is_ok());
         let mut step = Box::pin(pass(&dispatcher, 4));
@@ -307,17 +310,17 @@ mod tests {
             () = &mut closing => panic!("a step is under way"),
             () = ready(()) => {}
         }
-        assert_eq!(pass(&dispatcher, 4).await, Answered::NotNow);
+        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::NotNow);
         slow.0.add_permits(1);
         let (answered, ()) = tokio::join!(step, closing);
-        assert_eq!(answered, Answered::Dealt(vec![1]));
-        assert_eq!(pass(&dispatcher, 4).await, Answered::NotNow);
+        assert_eq!(answered, GatewayResponse::Handled(vec![1]));
+        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::NotNow);
     }
 
     #[tokio::test]
     async fn a_node_whose_gateway_is_not_open_has_done_nothing() {
         let clock: Arc<dyn Clock> = Arc::new(Hand::default());
-        let dispatcher = GatewayDispatcher::new(Arc::clone(&clock), Refusals::new(clock));
-        assert_eq!(pass(&dispatcher, 4).await, Answered::NotNow);
+        let dispatcher = GatewayDispatcher::new(Arc::clone(&clock), RefusalCounters::new(clock));
+        assert_eq!(pass(&dispatcher, 4).await, GatewayResponse::NotNow);
     }
 }

@@ -9,11 +9,11 @@ pub(crate) mod evidence;
 pub(crate) mod store;
 pub(crate) mod verdict;
 
-use crate::integrity::clock::ClockStanding;
-use crate::integrity::evidence::Evidence;
-use crate::replication::witness::Witnesses;
-use crate::transport::client::Peers;
-use crate::transport::gate::Gate;
+use crate::integrity::clock::ClockStatus;
+use crate::integrity::evidence::DivergenceEvidence;
+use crate::replication::witness::WitnessTable;
+use crate::transport::client::PeerPool;
+use crate::transport::gate::PeerGate;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -22,24 +22,24 @@ use store::{ExpulsionReason, IntegrityStore};
 use tokio::sync::watch;
 
 /// What a member knows about its own correctness.
-pub(crate) struct Integrity {
+pub(crate) struct IntegrityMonitor {
     pub(crate) books: IntegrityStore,
-    peers: Arc<Peers>,
-    witnesses: Arc<Witnesses>,
+    peers: Arc<PeerPool>,
+    witnesses: Arc<WitnessTable>,
     /// Cleared as soon as a problem is found. From then on this member proposes and reads nothing, and does not lead.
     serves: AtomicBool,
     /// The highest log index at which a majority had the same state.
     pub(crate) checked: watch::Sender<Option<u64>>,
     /// The members that were asked in the last round, including this one, and whether they answered.
     pub(crate) answers: watch::Sender<BTreeMap<NodeId, bool>>,
-    pub(crate) evidence: watch::Sender<Option<Arc<Evidence>>>,
-    pub(crate) clock: watch::Sender<ClockStanding>,
+    pub(crate) evidence: watch::Sender<Option<Arc<DivergenceEvidence>>>,
+    pub(crate) clock: watch::Sender<ClockStatus>,
     /// Set when a member has done everything that is necessary before it leaves for good.
     pub(crate) condemned: watch::Sender<Option<ExpulsionReason>>,
 }
 
-impl Integrity {
-    pub(crate) fn new(books: IntegrityStore, peers: Arc<Peers>, witnesses: Arc<Witnesses>) -> Self {
+impl IntegrityMonitor {
+    pub(crate) fn new(books: IntegrityStore, peers: Arc<PeerPool>, witnesses: Arc<WitnessTable>) -> Self {
         Self {
             books,
             peers,
@@ -48,18 +48,18 @@ impl Integrity {
             checked: watch::Sender::new(None),
             answers: watch::Sender::new(BTreeMap::new()),
             evidence: watch::Sender::new(None),
-            clock: watch::Sender::new(ClockStanding::default()),
+            clock: watch::Sender::new(ClockStatus::default()),
             condemned: watch::Sender::new(None),
         }
     }
 
     /// The peers with which this member exchanges messages.
-    pub(crate) fn gate(&self) -> &Gate {
+    pub(crate) fn gate(&self) -> &PeerGate {
         &self.peers.gate
     }
 
     /// What this member remembers about the others.
-    pub(crate) fn witnesses(&self) -> &Witnesses {
+    pub(crate) fn witnesses(&self) -> &WitnessTable {
         &self.witnesses
     }
 

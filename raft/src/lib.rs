@@ -23,7 +23,6 @@
 //! name no openraft type except the type configuration in [`types`].
 
 mod cluster;
-mod duties;
 mod election;
 #[cfg(any(test, fuzzing))]
 #[doc(hidden)]
@@ -38,27 +37,28 @@ pub mod planted;
 #[cfg(not(feature = "planted"))]
 mod planted;
 mod replication;
+mod tasks;
 mod transport;
 pub mod types;
 mod wire;
 
-pub use cluster::bootstrap::{Reached, Survivor, found, survey};
-pub use cluster::error::{StartError, coded, storage_code};
+pub use cluster::bootstrap::{LogEnd, RecoveredState, found, survey};
+pub use cluster::error::{ClusterStartError, coded, storage_code};
 #[cfg(feature = "planted")]
 pub use cluster::rogue;
-pub use cluster::{Applied, Cluster, ClusterSettings, Phase, Progress};
-pub use gateway::{Gateway, GatewayError, Repeat};
-pub use integrity::evidence::{Evidence, EvidenceReport};
-pub use member::certifier::{Certified, Certifier};
+pub use cluster::{AppliedLogId, Cluster, ClusterSettings, MemberPhase, MemberProgress};
+pub use gateway::{Gateway, GatewayError, ResendSafety};
+pub use integrity::evidence::{DivergenceEvidence, EvidenceReport};
+pub use member::certificate_signer::{CertificateSigner, SignedCertificate};
 pub use member::history::HistorySource;
-pub use member::size_limits::{ConfigTooLarge, check_config_size};
-pub use member::tuning::{Tuning, TuningError};
+pub use member::size_limits::{ConfigTooLargeError, check_config_size};
+pub use member::tuning::{RaftTuning, TuningError};
 pub use passquorum_domain::ports::Leadership;
 pub use replication::state_machine::Replica;
 pub use transport::identity::{IdentityError, PeerIdentity};
 pub use transport::refuse::refuse;
-pub use transport::request::MAX_STEP;
-pub use transport::tls::{PeerTls, RenewedCertificate, TlsError};
+pub use transport::request::MAX_STEP_BYTES;
+pub use transport::tls::{PeerTls, PeerTlsError, RenewedCertificate};
 
 /// The storage of a member.
-pub type Store = passquorum_storage::Store<types::TypeConfig, Replica>;
+pub type MemberStore = passquorum_storage::RaftStore<types::TypeConfig, Replica>;

@@ -1,7 +1,7 @@
 //! One member of the cluster: the data that the parts of this crate share, and the operations for its node, which are
 //! proposals, reads and the cluster's status.
 
-pub(crate) mod certifier;
+pub(crate) mod certificate_signer;
 mod forward;
 pub(crate) mod history;
 pub(crate) mod internal;
@@ -13,30 +13,30 @@ pub(crate) mod status;
 pub(crate) mod tuning;
 
 use crate::gateway::GatewayDispatcher;
-use crate::integrity::Integrity;
-use crate::member::certifier::Certifier;
+use crate::integrity::IntegrityMonitor;
+use crate::member::certificate_signer::CertificateSigner;
 use crate::member::history::HistorySource;
 use crate::member::leader_contact::LeaderContact;
-use crate::member::proposals::Proposals;
-use crate::member::read_index::ReadGate;
-use crate::member::status::Heard;
-use crate::member::tuning::Tuning;
-use crate::planted::{self, Plant};
-use crate::replication::peer::Peer;
+use crate::member::proposals::ProposalQueue;
+use crate::member::read_index::ReadQueue;
+use crate::member::status::ReceivedReport;
+use crate::member::tuning::RaftTuning;
+use crate::planted::{self, RaftBug};
+use crate::replication::peer::PeerClient;
 use crate::replication::snapshot_stream;
 use crate::replication::state_machine::Replica;
-use crate::transport::client::Peers;
-use crate::transport::request::Request;
+use crate::transport::client::PeerPool;
+use crate::transport::request::PeerRequestKind;
 use crate::types::{NodeInfo, TypeConfig};
 use bytes::Bytes;
 use openraft::{Raft, RaftMetrics, ServerState};
 use passquorum_domain::ports::{Clock, Leadership};
-use passquorum_domain::rate_limit::Refusals;
-use passquorum_domain::state::State;
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::rate_limit::RefusalCounters;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::storage_engine::StorageEngine;
-use passquorum_storage::{Durable, EngineKind, EngineProbe, Published};
+use passquorum_storage::{DurabilityWatch, EngineKind, EngineProbe, PublishedState};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
@@ -45,34 +45,34 @@ use tokio::sync::{Mutex, RwLock, watch};
 use tokio::time::{Instant, sleep, timeout};
 
 /// The pause between two attempts to reach a leader, unless leadership changes earlier.
-const RETRY: Duration = Duration::from_millis(20);
+const RETRY_DELAY: Duration = Duration::from_millis(20);
 /// A node that does not answer within this time counts as down.
-const ALIVE: Duration = Duration::from_secs(1);
+const LIVENESS_TIMEOUT: Duration = Duration::from_secs(1);
 
 pub(crate) struct Member {
     pub(crate) node: NodeId,
     /// The role in this node's certificate. The role in the registry takes precedence.
-    pub(crate) certified_role: Role,
+    pub(crate) certified_role: NodeRole,
     pub(crate) raft: Raft<TypeConfig>,
     pub(crate) metrics: watch::Receiver<RaftMetrics<u64, NodeInfo>>,
-    pub(crate) published: watch::Receiver<Arc<Published<TypeConfig, Replica>>>,
+    pub(crate) published: watch::Receiver<Arc<PublishedState<TypeConfig, Replica>>>,
     pub(crate) leadership: watch::Receiver<Leadership>,
-    pub(crate) peers: Arc<Peers>,
+    pub(crate) peers: Arc<PeerPool>,
     /// How far this node's log is on its disk.
-    pub(crate) durable: Durable,
+    pub(crate) durable: DurabilityWatch,
     pub(crate) engine: EngineProbe,
     /// The storage engines that the other members have reported.
     pub(crate) engines: watch::Sender<BTreeMap<NodeId, Option<StorageEngine>>>,
     pub(crate) leader_contact: LeaderContact,
     pub(crate) clock: Arc<dyn Clock>,
-    pub(crate) tuning: Tuning,
+    pub(crate) tuning: RaftTuning,
     pub(crate) elections: bool,
-    pub(crate) reads: ReadGate,
-    pub(crate) proposals: Proposals,
+    pub(crate) reads: ReadQueue,
+    pub(crate) proposals: ProposalQueue,
     /// Counts what this node refused because of a limit.
-    pub(crate) refusals: Arc<Refusals>,
-    pub(crate) heard: watch::Sender<Option<Heard>>,
-    pub(crate) arriving: snapshot_stream::Receiver,
+    pub(crate) refusals: Arc<RefusalCounters>,
+    pub(crate) heard: watch::Sender<Option<ReceivedReport>>,
+    pub(crate) arriving: snapshot_stream::SnapshotReceiver,
     /// Set while leadership is being transferred. This leader then accepts no proposals and no reads.
     pub(crate) handing_over: AtomicBool,
     /// Held while this node starts a new term.
@@ -82,9 +82,9 @@ pub(crate) struct Member {
     /// Held for writing while all nodes are asked whether the feature level may rise, so that no node is admitted
     /// meanwhile.
     pub(crate) admitting: RwLock<()>,
-    pub(crate) integrity: Integrity,
+    pub(crate) integrity: IntegrityMonitor,
     /// Signs certificates. The node sets it during its start.
-    pub(crate) certifier: OnceLock<Arc<dyn Certifier>>,
+    pub(crate) certifier: OnceLock<Arc<dyn CertificateSigner>>,
     /// Answers peers that copy the history. A node that holds keys sets it during its start.
     pub(crate) history: OnceLock<Arc<dyn HistorySource>>,
     pub(crate) dispatcher: GatewayDispatcher,
@@ -92,15 +92,15 @@ pub(crate) struct Member {
 
 /// The current leader, from this node's point of view.
 #[derive(Debug)]
-pub(crate) enum Lead {
-    Here,
-    At { node: NodeId, address: String },
-    Nowhere,
+pub(crate) enum LeaderLocation {
+    Local,
+    Remote { node: NodeId, address: String },
+    Unknown,
 }
 
 impl Member {
     /// The state that this node has applied.
-    pub(crate) fn state(&self) -> Arc<State> {
+    pub(crate) fn state(&self) -> Arc<RealmState> {
         self.published.borrow().machine.state()
     }
 
@@ -111,32 +111,34 @@ impl Member {
         })
     }
 
-    pub(crate) fn role(&self) -> Role {
+    pub(crate) fn role(&self) -> NodeRole {
         let published = self.published.borrow();
         served_as(published.machine.view().instance(self.node).map_or(self.certified_role, |own| own.role))
     }
 
-    pub(crate) fn lead(&self) -> Lead {
+    pub(crate) fn lead(&self) -> LeaderLocation {
         let metrics = self.metrics.borrow();
         match metrics.current_leader {
             Some(leader) if leader == self.node.0 => {
                 if metrics.state == ServerState::Leader {
-                    Lead::Here
+                    LeaderLocation::Local
                 } else {
-                    Lead::Nowhere
+                    LeaderLocation::Unknown
                 }
             }
             Some(leader) => match metrics.membership_config.membership().get_node(&leader) {
-                Some(info) => Lead::At { node: NodeId(leader), address: info.cluster_address.clone() },
-                None => Lead::Nowhere,
+                Some(info) => {
+                    LeaderLocation::Remote { node: NodeId(leader), address: info.cluster_address.clone() }
+                }
+                None => LeaderLocation::Unknown,
             },
-            None => Lead::Nowhere,
+            None => LeaderLocation::Unknown,
         }
     }
 
     /// Whether this node leads and accepts requests.
     pub(crate) fn leads(&self) -> bool {
-        matches!(self.lead(), Lead::Here)
+        matches!(self.lead(), LeaderLocation::Local)
             && !self.handing_over.load(Ordering::SeqCst)
             && self.integrity.serves()
     }
@@ -195,11 +197,11 @@ impl Member {
         }
         let Some(address) = self.address_of(node) else { return false };
         // This is the only request that every role accepts.
-        self.peers.call(node, &address, Request::Ping, Bytes::new(), ALIVE).await.is_ok()
+        self.peers.call(node, &address, PeerRequestKind::Ping, Bytes::new(), LIVENESS_TIMEOUT).await.is_ok()
     }
 
-    pub(crate) fn peer(&self, node: NodeId, address: String) -> Peer {
-        Peer { peers: Arc::clone(&self.peers), node, address }
+    pub(crate) fn peer(&self, node: NodeId, address: String) -> PeerClient {
+        PeerClient { peers: Arc::clone(&self.peers), node, address }
     }
 
     /// Waits for a change of leadership or a short time before the next attempt. Returns false if the deadline has
@@ -208,15 +210,15 @@ impl Member {
         if self.metrics.borrow().running_state.is_err() {
             return false;
         }
-        let pause = RETRY.min(deadline.saturating_duration_since(Instant::now()));
+        let pause = RETRY_DELAY.min(deadline.saturating_duration_since(Instant::now()));
         wait_for_change(self.leadership.clone(), pause).await;
         Instant::now() < deadline
     }
 }
 
 /// The role that determines what a peer may do.
-pub(crate) fn served_as(role: Role) -> Role {
-    if planted::on(Plant::IgnoreLearnerRole) { Role::Voter } else { role }
+pub(crate) fn served_as(role: NodeRole) -> NodeRole {
+    if planted::on(RaftBug::IgnoreLearnerRole) { NodeRole::Voter } else { role }
 }
 
 /// Waits for a change of leadership, or for this time. After Raft has stopped there are no more changes, and the
@@ -237,7 +239,7 @@ mod tests {
         let (ended, leadership) = watch::channel(Leadership::default());
         drop(ended);
         let begun = Instant::now();
-        wait_for_change(leadership, RETRY).await;
-        assert_eq!(begun.elapsed(), RETRY);
+        wait_for_change(leadership, RETRY_DELAY).await;
+        assert_eq!(begun.elapsed(), RETRY_DELAY);
     }
 }

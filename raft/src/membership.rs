@@ -16,19 +16,19 @@ pub(crate) mod renewal;
 pub(crate) mod upgrade;
 
 use crate::member::internal::{refused, rejected};
-use crate::member::{Lead, Member};
-use crate::planted::{self, Plant};
+use crate::member::{LeaderLocation, Member};
+use crate::planted::{self, RaftBug};
 use crate::replication::peer::PeerError;
 use crate::transport::client::CallError;
-use crate::transport::request::Request;
+use crate::transport::request::PeerRequestKind;
 use crate::types::NodeInfo;
-use crate::wire::{Change, Changed, Message, Proposed};
+use crate::wire::{MembershipChange, MembershipResponse, ProposeResponse, WireMessage};
 use openraft::ChangeMembers;
 use openraft::error::{ClientWriteError, RaftError};
-use passquorum_domain::ports::{MembershipError, ProposeError, Removal};
+use passquorum_domain::ports::{MembershipError, ProposeError, RemovalMode};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::instance::{Instance, InstanceStatus, Role};
+use passquorum_domain::state::instance::{Instance, InstanceStatus, NodeRole};
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -36,83 +36,83 @@ use std::time::Duration;
 use tokio::time::{Instant, timeout};
 
 /// The time limit for a change. Leadership may have to move first.
-const VERB: Duration = Duration::from_secs(15);
+const CHANGE_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// Why a change stopped before its end.
-pub(crate) enum Halt {
+pub(crate) enum MembershipChangeError {
     /// This node does not lead, or no longer leads. The new leader finishes the change.
     NotLeader,
     /// The change is not possible.
     Failed(MembershipError),
 }
 
-impl From<MembershipError> for Halt {
+impl From<MembershipError> for MembershipChangeError {
     fn from(error: MembershipError) -> Self {
         Self::Failed(error)
     }
 }
 
-impl From<ProposeError> for Halt {
+impl From<ProposeError> for MembershipChangeError {
     fn from(error: ProposeError) -> Self {
         Self::Failed(error.into())
     }
 }
 
-impl From<Halt> for Changed {
-    fn from(halt: Halt) -> Self {
+impl From<MembershipChangeError> for MembershipResponse {
+    fn from(halt: MembershipChangeError) -> Self {
         match halt {
-            Halt::NotLeader => Self::NotLeader,
-            Halt::Failed(error) => Self::Failed(error),
+            MembershipChangeError::NotLeader => Self::NotLeader,
+            MembershipChangeError::Failed(error) => Self::Failed(error),
         }
     }
 }
 
 impl Member {
     /// Requests a change, wherever the leader is.
-    pub(crate) async fn change(&self, change: Change) -> Result<NodeId, MembershipError> {
-        if self.role() != Role::Voter {
+    pub(crate) async fn change(&self, change: MembershipChange) -> Result<NodeId, MembershipError> {
+        if self.role() != NodeRole::Voter {
             return Err(self.forbidden().into());
         }
         let stays = |node: &NodeId| self.state().instance(*node).is_none_or(|known| !known.is_removed());
         let removes = change.removes().filter(stays);
         let asked = Instant::now();
-        let deadline = asked + VERB;
+        let deadline = asked + CHANGE_TIMEOUT;
         let mut in_doubt = false;
         let mut begun = false;
         loop {
             let answer = match self.lead() {
-                Lead::Here => Ok(self.change_here(change.clone()).await),
-                Lead::Nowhere => Ok(Changed::NotLeader),
-                Lead::At { node, address } => {
+                LeaderLocation::Local => Ok(self.change_here(change.clone()).await),
+                LeaderLocation::Unknown => Ok(MembershipResponse::NotLeader),
+                LeaderLocation::Remote { node, address } => {
                     let within = deadline.saturating_duration_since(Instant::now());
-                    self.peer(node, address).ask(Request::Membership, &change, within).await
+                    self.peer(node, address).ask(PeerRequestKind::Membership, &change, within).await
                 }
             };
             match answer {
-                Ok(Changed::Done(node)) => return Ok(node),
+                Ok(MembershipResponse::Done(node)) => return Ok(node),
                 // The next leader has already finished it.
-                Ok(Changed::Failed(MembershipError::NoSuchNode(node)))
+                Ok(MembershipResponse::Failed(MembershipError::NoSuchNode(node)))
                     if begun && removes == Some(node) && self.state().instance(node).is_some() =>
                 {
                     return Ok(node);
                 }
                 // A leader that was just elected or delayed has not heard from a quorum yet.
-                Ok(Changed::Failed(MembershipError::Propose(ProposeError::NoQuorum)))
+                Ok(MembershipResponse::Failed(MembershipError::Propose(ProposeError::NoQuorum)))
                     if in_doubt || asked.elapsed() < self.tuning.patience =>
                 {
                     begun = true;
                 }
                 // A new leader also does not know yet how far each node is.
-                Ok(Changed::Failed(MembershipError::NotCaughtUp(_)))
+                Ok(MembershipResponse::Failed(MembershipError::NotCaughtUp(_)))
                     if begun && asked.elapsed() < self.tuning.patience => {}
                 // Leadership was lost during the change. Only a transfer is complete then, and must not be repeated.
-                Ok(Changed::Failed(MembershipError::Propose(ProposeError::Unknown)))
-                    if !matches!(change, Change::Transfer { .. }) =>
+                Ok(MembershipResponse::Failed(MembershipError::Propose(ProposeError::Unknown)))
+                    if !matches!(change, MembershipChange::Transfer { .. }) =>
                 {
                     (in_doubt, begun) = (true, true);
                 }
-                Ok(Changed::Failed(error)) => return Err(error),
-                Ok(Changed::NotLeader) => begun = true,
+                Ok(MembershipResponse::Failed(error)) => return Err(error),
+                Ok(MembershipResponse::NotLeader) => begun = true,
                 Err(PeerError::Call(CallError::NotSent(_) | CallError::Busy | CallError::Refused(_))) => {}
                 // Every change may be repeated, because finished steps are skipped.
                 Err(PeerError::Call(CallError::Lost) | PeerError::Codec(_)) => {
@@ -127,59 +127,65 @@ impl Member {
     }
 
     /// Carries out a change on the leader.
-    pub(crate) async fn change_here(&self, change: Change) -> Changed {
+    pub(crate) async fn change_here(&self, change: MembershipChange) -> MembershipResponse {
         if !self.leads() {
-            return Changed::NotLeader;
+            return MembershipResponse::NotLeader;
         }
         if !self.has_quorum() {
-            return Changed::Failed(ProposeError::NoQuorum.into());
+            return MembershipResponse::Failed(ProposeError::NoQuorum.into());
         }
         if change.removes() == Some(self.node) && self.votes_without(self.node) > 0 {
             // This leader is itself to be changed, so another node has to do it.
             return match self.hand_over(None).await {
-                Ok(_) => Changed::NotLeader,
-                Err(error) => Changed::Failed(error),
+                Ok(_) => MembershipResponse::NotLeader,
+                Err(error) => MembershipResponse::Failed(error),
             };
         }
         let _one_at_a_time = self.changing.lock().await;
-        self.carry_out(change).await.map_or_else(Changed::from, Changed::Done)
+        self.carry_out(change).await.map_or_else(MembershipResponse::from, MembershipResponse::Done)
     }
 
     /// Completes an interrupted change of the voters, as the leader.
-    pub(crate) async fn settle(&self) -> Changed {
+    pub(crate) async fn settle(&self) -> MembershipResponse {
         let _one_at_a_time = self.changing.lock().await;
         if self.informed_term().is_none() {
-            return Changed::NotLeader;
+            return MembershipResponse::NotLeader;
         }
-        self.leave_joint().await.map_or_else(Changed::from, |()| Changed::Done(self.node))
+        self.leave_joint()
+            .await
+            .map_or_else(MembershipResponse::from, |()| MembershipResponse::Done(self.node))
     }
 
-    async fn carry_out(&self, change: Change) -> Result<NodeId, Halt> {
-        if let Change::Transfer { to, actor } = change {
+    async fn carry_out(&self, change: MembershipChange) -> Result<NodeId, MembershipChangeError> {
+        if let MembershipChange::Transfer { to, actor } = change {
             return self.transfer(to, actor).await;
         }
-        let term = self.informed_term().ok_or(Halt::NotLeader)?;
+        let term = self.informed_term().ok_or(MembershipChangeError::NotLeader)?;
         self.leave_joint().await?;
         match change {
-            Change::AddLearner { node, cluster_address } => self.add_learner(node, cluster_address).await,
-            Change::Promote { node, actor } => self.promote(term, node, actor).await,
-            Change::Remove { node, actor } => self.remove(node, actor, Removal::Careful).await,
-            Change::ForceRemove { node, actor } => self.remove(node, actor, Removal::Forced).await,
-            Change::Move { node, to, actor } => self.move_node(node, to, actor).await,
-            Change::RaiseLevel { to, actor } => self.raise_level(to, actor).await,
-            Change::Transfer { .. } => Err(Halt::NotLeader),
+            MembershipChange::AddLearner { node, cluster_address } => {
+                self.add_learner(node, cluster_address).await
+            }
+            MembershipChange::Promote { node, actor } => self.promote(term, node, actor).await,
+            MembershipChange::Remove { node, actor } => self.remove(node, actor, RemovalMode::Safe).await,
+            MembershipChange::ForceRemove { node, actor } => {
+                self.remove(node, actor, RemovalMode::Forced).await
+            }
+            MembershipChange::Move { node, to, actor } => self.move_node(node, to, actor).await,
+            MembershipChange::RaiseLevel { to, actor } => self.raise_level(to, actor).await,
+            MembershipChange::Transfer { .. } => Err(MembershipChangeError::NotLeader),
         }
     }
 
     /// Transfers leadership and adds an audit record. If a voter other than the requested one became leader, that
     /// leader has to pass leadership on.
-    async fn transfer(&self, to: Option<NodeId>, actor: Actor) -> Result<NodeId, Halt> {
+    async fn transfer(&self, to: Option<NodeId>, actor: Actor) -> Result<NodeId, MembershipChangeError> {
         if to == Some(self.node) {
             return Ok(self.node);
         }
         let leader = self.hand_over(to).await?;
         if to.is_some_and(|to| to != leader) {
-            return Err(Halt::NotLeader);
+            return Err(MembershipChangeError::NotLeader);
         }
         let event = AuditEvent::LeadershipTransferred(leader);
         self.commit(actor, Action::Record { event, subject: None }).await?;
@@ -190,7 +196,7 @@ impl Member {
         self.voters().iter().filter(|voter| **voter != node.0).count()
     }
 
-    async fn leave_joint(&self) -> Result<(), Halt> {
+    async fn leave_joint(&self) -> Result<(), MembershipChangeError> {
         let groups = self.metrics.borrow().membership_config.membership().get_joint_config().clone();
         match groups.as_slice() {
             [_, .., target] => self.write_membership(ChangeMembers::ReplaceAllVoters(target.clone())).await,
@@ -198,7 +204,11 @@ impl Member {
         }
     }
 
-    async fn add_learner(&self, node: NodeId, cluster_address: String) -> Result<NodeId, Halt> {
+    async fn add_learner(
+        &self,
+        node: NodeId,
+        cluster_address: String,
+    ) -> Result<NodeId, MembershipChangeError> {
         self.active(node)?;
         if self.address_of(node).is_some_and(|known| known == cluster_address) {
             return Ok(node);
@@ -215,7 +225,12 @@ impl Member {
 
     /// Records the new address of a node, then updates the membership. After a change of leadership, the next leader
     /// does the rest.
-    async fn move_node(&self, node: NodeId, to: HostPort, actor: Actor) -> Result<NodeId, Halt> {
+    async fn move_node(
+        &self,
+        node: NodeId,
+        to: HostPort,
+        actor: Actor,
+    ) -> Result<NodeId, MembershipChangeError> {
         if self.active(node)?.cluster_address != to.as_str() {
             self.commit_here(actor, Action::MoveNode(node, to.clone())).await?;
         }
@@ -224,14 +239,14 @@ impl Member {
 
     /// A node that belongs to the realm and is not leaving.
     fn active(&self, node: NodeId) -> Result<Instance, MembershipError> {
-        let forgets = planted::on(Plant::VoteForTheLeaving);
+        let forgets = planted::on(RaftBug::PromoteLeavingNode);
         let stays = |instance: &&Instance| instance.is_active() || (forgets && !instance.is_removed());
         self.state().instance(node).filter(stays).cloned().ok_or(MembershipError::NoSuchNode(node))
     }
 
-    async fn promote(&self, term: u64, node: NodeId, actor: Actor) -> Result<NodeId, Halt> {
+    async fn promote(&self, term: u64, node: NodeId, actor: Actor) -> Result<NodeId, MembershipChangeError> {
         let role = self.active(node)?.role;
-        if role != Role::Voter && !planted::on(Plant::PromoteLearner) {
+        if role != NodeRole::Voter && !planted::on(RaftBug::PromoteLearner) {
             return Err(MembershipError::RoleForbids(node, role).into());
         }
         if self.voters().contains(&node.0) {
@@ -240,16 +255,21 @@ impl Member {
         if !self.has_caught_up(node) {
             return Err(MembershipError::NotCaughtUp(node).into());
         }
-        self.commit_here(actor, Action::SetNodeRole(node, Role::Voter)).await?;
+        self.commit_here(actor, Action::SetNodeRole(node, NodeRole::Voter)).await?;
         if self.leading_term() != Some(term) {
-            return Err(Halt::NotLeader);
+            return Err(MembershipChangeError::NotLeader);
         }
         self.write_membership(ChangeMembers::AddVoterIds(BTreeSet::from([node.0]))).await?;
         Ok(node)
     }
 
     /// Removes a node, continuing an interrupted removal if there is one.
-    async fn remove(&self, node: NodeId, actor: Actor, removal: Removal) -> Result<NodeId, Halt> {
+    async fn remove(
+        &self,
+        node: NodeId,
+        actor: Actor,
+        removal: RemovalMode,
+    ) -> Result<NodeId, MembershipChangeError> {
         let standing = self.state().instance(node).map(|instance| instance.standing);
         let standing = standing.ok_or(MembershipError::NoSuchNode(node))?;
         let votes = self.voters().contains(&node.0);
@@ -263,7 +283,7 @@ impl Member {
             // The quorum was checked when the removal was decided. Later failures stop it only if the realm would
             // lose its majority.
             InstanceStatus::Leaving(_) if votes => {
-                self.refuse_to_lose_majority(node, Removal::Forced).await?
+                self.refuse_to_lose_majority(node, RemovalMode::Forced).await?
             }
             InstanceStatus::Leaving(_) => {}
             InstanceStatus::Removed(_) if self.is_member(node) => {}
@@ -282,10 +302,15 @@ impl Member {
     }
 
     /// Changes Raft's membership. Members that lose their vote stay as learners.
-    async fn write_membership(&self, change: ChangeMembers<u64, NodeInfo>) -> Result<(), Halt> {
+    async fn write_membership(
+        &self,
+        change: ChangeMembers<u64, NodeInfo>,
+    ) -> Result<(), MembershipChangeError> {
         match timeout(self.tuning.patience, self.raft.change_membership(change, true)).await {
             Ok(Ok(_)) => Ok(()),
-            Ok(Err(RaftError::APIError(ClientWriteError::ForwardToLeader(_)))) => Err(Halt::NotLeader),
+            Ok(Err(RaftError::APIError(ClientWriteError::ForwardToLeader(_)))) => {
+                Err(MembershipChangeError::NotLeader)
+            }
             Ok(Err(error)) => Err(refused(error).into()),
             Err(_) => Err(ProposeError::Unknown.into()),
         }
@@ -293,21 +318,25 @@ impl Member {
 
     /// Commits a change of a node's status only on this leader. If it were forwarded, it could contradict a
     /// membership change of the other leader.
-    pub(crate) async fn commit_here(&self, actor: Actor, action: Action) -> Result<(), Halt> {
+    pub(crate) async fn commit_here(
+        &self,
+        actor: Actor,
+        action: Action,
+    ) -> Result<(), MembershipChangeError> {
         let command = self.command(actor, action);
         let size = command.encode().map_err(refused)?.len();
         match self.propose_here(command, size, Instant::now() + self.tuning.patience).await {
-            Proposed::Committed(outcome) => Ok(outcome.map(drop).map_err(rejected)?),
-            Proposed::NotLeader => Err(Halt::NotLeader),
-            Proposed::NoQuorum => Err(ProposeError::NoQuorum.into()),
-            Proposed::Forbidden => Err(self.forbidden().into()),
-            Proposed::ClockSkew => Err(ProposeError::ClockSkew.into()),
-            Proposed::Busy => Err(ProposeError::Busy.into()),
+            ProposeResponse::Committed(outcome) => Ok(outcome.map(drop).map_err(rejected)?),
+            ProposeResponse::NotLeader => Err(MembershipChangeError::NotLeader),
+            ProposeResponse::NoQuorum => Err(ProposeError::NoQuorum.into()),
+            ProposeResponse::Forbidden => Err(self.forbidden().into()),
+            ProposeResponse::ClockSkew => Err(ProposeError::ClockSkew.into()),
+            ProposeResponse::Busy => Err(ProposeError::Busy.into()),
             // A leader proposes nothing here that its own feature level does not allow.
-            Proposed::LevelTooLow(level) => {
+            ProposeResponse::LevelTooLow(level) => {
                 Err(refused(format!("the realm runs at feature level {level}")).into())
             }
-            Proposed::Unknown => Err(ProposeError::Unknown.into()),
+            ProposeResponse::Unknown => Err(ProposeError::Unknown.into()),
         }
     }
 }

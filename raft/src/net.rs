@@ -10,13 +10,13 @@ use tokio::task::JoinSet;
 use tokio::time::timeout;
 
 /// After this time without an answer, the next address of a host is tried in parallel (RFC 8305, section 5).
-const HEAD_START: Duration = Duration::from_millis(250);
+const CONNECTION_ATTEMPT_DELAY: Duration = Duration::from_millis(250);
 
-pub trait Stream: AsyncRead + AsyncWrite + Unpin + Send + Sync {}
+pub trait NetStream: AsyncRead + AsyncWrite + Unpin + Send + Sync {}
 
-impl<T: AsyncRead + AsyncWrite + Unpin + Send + Sync> Stream for T {}
+impl<T: AsyncRead + AsyncWrite + Unpin + Send + Sync> NetStream for T {}
 
-pub type BoxStream = Box<dyn Stream>;
+pub type BoxStream = Box<dyn NetStream>;
 
 /// Opens and accepts connections.
 #[async_trait]
@@ -24,12 +24,12 @@ pub trait Net: Send + Sync {
     /// Connects to `host:port`. The caller sets the deadline.
     async fn dial(&self, address: &str) -> io::Result<BoxStream>;
 
-    async fn listen(&self, address: &str) -> io::Result<Box<dyn Listener>>;
+    async fn listen(&self, address: &str) -> io::Result<Box<dyn NetListener>>;
 }
 
 /// Accepts connections.
 #[async_trait]
-pub trait Listener: Send {
+pub trait NetListener: Send {
     /// The next connection, and the address of its peer.
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)>;
 
@@ -49,7 +49,7 @@ impl Net for TcpNet {
         Ok(Box::new(stream))
     }
 
-    async fn listen(&self, address: &str) -> io::Result<Box<dyn Listener>> {
+    async fn listen(&self, address: &str) -> io::Result<Box<dyn NetListener>> {
         Ok(Box::new(TcpListener::bind(address).await?))
     }
 }
@@ -69,7 +69,7 @@ where
         let patience = match rest.next() {
             Some(address) => {
                 dials.spawn(dial(*address));
-                HEAD_START
+                CONNECTION_ATTEMPT_DELAY
             }
             None => Duration::MAX,
         };
@@ -85,7 +85,7 @@ where
 }
 
 #[async_trait]
-impl Listener for TcpListener {
+impl NetListener for TcpListener {
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)> {
         let (stream, peer) = TcpListener::accept(self).await?;
         stream.set_nodelay(true)?;

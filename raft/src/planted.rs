@@ -4,7 +4,7 @@
 /// A deliberate bug.
 #[cfg_attr(not(feature = "planted"), allow(dead_code, unreachable_pub, reason = "in use with the feature"))]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Plant {
+pub enum RaftBug {
     /// A leader answers reads without confirming its leadership with a quorum.
     ReadWithoutReadIndex,
     /// The role of a learner is not checked, so it is served like a voter.
@@ -12,25 +12,25 @@ pub enum Plant {
     /// The leader gives a vote to every member that has caught up, whatever its role.
     PromoteLearner,
     /// A leader gives the vote back to a node whose removal was decided.
-    VoteForTheLeaving,
+    PromoteLeavingNode,
 }
 
 #[cfg(feature = "planted")]
 mod place {
-    use super::Plant;
+    use super::RaftBug;
     use std::cell::Cell;
 
     thread_local! {
-        static PLANTED: Cell<Option<Plant>> = const { Cell::new(None) };
+        static PLANTED: Cell<Option<RaftBug>> = const { Cell::new(None) };
     }
 
     /// Enables a bug on this thread, or none.
-    pub fn set(plant: Option<Plant>) {
+    pub fn set(plant: Option<RaftBug>) {
         PLANTED.set(plant);
     }
 
     #[must_use]
-    pub fn on(plant: Plant) -> bool {
+    pub fn on(plant: RaftBug) -> bool {
         PLANTED.get() == Some(plant)
     }
 }
@@ -41,6 +41,6 @@ pub use place::{on, set};
 /// Without the feature there are no bugs.
 #[cfg(not(feature = "planted"))]
 #[must_use]
-pub(crate) const fn on(_plant: Plant) -> bool {
+pub(crate) const fn on(_plant: RaftBug) -> bool {
     false
 }

@@ -5,7 +5,7 @@
 
 use openraft::{AsyncRuntime, TokioRuntime};
 use passquorum_domain::state::command::Command;
-use passquorum_domain::state::outcome::Outcome;
+use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_storage::SnapshotBody;
 use rand::rngs::SmallRng;
 use rand::{RngCore, SeedableRng};
@@ -23,22 +23,22 @@ pub struct NodeInfo {
 
 /// The commands of one log entry: those that arrived while the previous entry was being written.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Batch(pub Vec<Command>);
+pub struct CommandBatch(pub Vec<Command>);
 
 /// The results of a batch: one outcome for each command, in order.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Outcomes(pub Vec<Outcome>);
+pub struct BatchOutcomes(pub Vec<CommandOutcome>);
 
 openraft::declare_raft_types!(
     /// The log contains batches of commands, and applying one returns their outcomes.
     pub TypeConfig:
-        D = Batch,
-        R = Outcomes,
+        D = CommandBatch,
+        R = BatchOutcomes,
         NodeId = u64,
         Node = NodeInfo,
         Entry = openraft::Entry<TypeConfig>,
         SnapshotData = SnapshotBody,
-        AsyncRuntime = Runtime,
+        AsyncRuntime = SeedableRuntime,
 );
 
 thread_local! {
@@ -54,9 +54,9 @@ pub fn seed_election_jitter(seed: u64) {
 /// The generator of random election delays. [`seed_election_jitter`] seeds it; otherwise it uses the operating
 /// system.
 #[derive(Debug, Clone, Copy)]
-pub struct Jitter;
+pub struct JitterRng;
 
-impl Jitter {
+impl JitterRng {
     fn with<T>(draw: impl FnOnce(&mut dyn RngCore) -> T) -> T {
         JITTER.with_borrow_mut(|jitter| match jitter {
             Some(seeded) => draw(seeded),
@@ -65,7 +65,7 @@ impl Jitter {
     }
 }
 
-impl RngCore for Jitter {
+impl RngCore for JitterRng {
     fn next_u32(&mut self) -> u32 {
         Self::with(|rng| rng.next_u32())
     }
@@ -85,16 +85,16 @@ impl RngCore for Jitter {
 
 /// The tokio runtime with a different source of randomness.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Runtime;
+pub struct SeedableRuntime;
 
-impl AsyncRuntime for Runtime {
+impl AsyncRuntime for SeedableRuntime {
     type JoinError = <TokioRuntime as AsyncRuntime>::JoinError;
     type JoinHandle<T: Send + 'static> = <TokioRuntime as AsyncRuntime>::JoinHandle<T>;
     type Sleep = <TokioRuntime as AsyncRuntime>::Sleep;
     type Instant = <TokioRuntime as AsyncRuntime>::Instant;
     type TimeoutError = <TokioRuntime as AsyncRuntime>::TimeoutError;
     type Timeout<R, T: Future<Output = R> + Send> = <TokioRuntime as AsyncRuntime>::Timeout<R, T>;
-    type ThreadLocalRng = Jitter;
+    type ThreadLocalRng = JitterRng;
     type OneshotSender<T: Send> = <TokioRuntime as AsyncRuntime>::OneshotSender<T>;
     type OneshotReceiverError = <TokioRuntime as AsyncRuntime>::OneshotReceiverError;
     type OneshotReceiver<T: Send> = <TokioRuntime as AsyncRuntime>::OneshotReceiver<T>;
@@ -130,8 +130,8 @@ impl AsyncRuntime for Runtime {
         TokioRuntime::is_panic(join_error)
     }
 
-    fn thread_rng() -> Jitter {
-        Jitter
+    fn thread_rng() -> JitterRng {
+        JitterRng
     }
 
     fn oneshot<T: Send>() -> (Self::OneshotSender<T>, Self::OneshotReceiver<T>) {
@@ -146,9 +146,9 @@ mod tests {
     #[test]
     fn the_same_seed_gives_the_same_jitter() {
         seed_election_jitter(7);
-        let first = [Jitter.next_u64(), Jitter.next_u64()];
+        let first = [JitterRng.next_u64(), JitterRng.next_u64()];
         seed_election_jitter(7);
-        assert_eq!(first, [Jitter.next_u64(), Jitter.next_u64()]);
+        assert_eq!(first, [JitterRng.next_u64(), JitterRng.next_u64()]);
         assert_ne!(first[0], first[1]);
     }
 }

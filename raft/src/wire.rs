@@ -5,10 +5,10 @@ pub(crate) mod incarnation;
 pub(crate) mod introduction;
 pub(crate) mod member_list;
 
-use crate::transport::frame::Refusal;
+use crate::transport::frame::PeerRefusal;
 use crate::types::{NodeInfo, TypeConfig};
 use crate::wire::digests::DigestReport;
-use crate::wire::introduction::{Introduction, Recognition};
+use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
 use bytes::Bytes;
 use openraft::raft::{
     AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse,
@@ -17,18 +17,18 @@ use openraft::{LogId, SnapshotMeta, Vote};
 use passquorum_domain::ports::MembershipError;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Command;
-use passquorum_domain::state::outcome::Outcome;
+use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_storage::codec::{self, CodecError, Kind};
+use passquorum_storage::codec::{self, CodecError, PayloadKind};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 /// A message with the kind in its envelope.
-pub(crate) trait Message: Serialize + DeserializeOwned {
-    const KIND: Kind;
+pub(crate) trait WireMessage: Serialize + DeserializeOwned {
+    const KIND: PayloadKind;
 
     fn encode(&self) -> Result<Bytes, CodecError> {
         codec::encode(Self::KIND, self).map(Bytes::from)
@@ -39,26 +39,26 @@ pub(crate) trait Message: Serialize + DeserializeOwned {
     }
 
     /// Decodes a peer's request.
-    fn from_peer(bytes: &[u8]) -> Result<Self, Refusal> {
+    fn from_peer(bytes: &[u8]) -> Result<Self, PeerRefusal> {
         Self::decode(bytes).map_err(|error| {
             tracing::warn!(%error, "cannot decode a peer's request");
-            Refusal::Malformed
+            PeerRefusal::Malformed
         })
     }
 
     /// Encodes the answer for a peer.
-    fn into_answer(self) -> Result<Vec<u8>, Refusal> {
+    fn into_answer(self) -> Result<Vec<u8>, PeerRefusal> {
         codec::encode(Self::KIND, &self).map_err(|error| {
             tracing::error!(%error, "cannot encode an answer to a peer");
-            Refusal::NotRunning
+            PeerRefusal::NotRunning
         })
     }
 }
 
 macro_rules! messages {
     ($($number:literal $type:ty;)*) => {
-        $(impl Message for $type {
-            const KIND: Kind = Kind::new($number, 1);
+        $(impl WireMessage for $type {
+            const KIND: PayloadKind = PayloadKind::new($number, 1);
         })*
     };
 }
@@ -73,24 +73,24 @@ messages! {
     116 SnapshotChunk;
     117 SnapshotInstall;
     118 SnapshotResponse<u64>;
-    119 Done;
+    119 EmptyMessage;
     120 Command;
-    121 Proposed;
-    122 ReadPoint;
-    123 Option<Report>;
-    124 Change;
-    125 Changed;
+    121 ProposeResponse;
+    122 ReadIndexResponse;
+    123 Option<LeaderReport>;
+    124 MembershipChange;
+    125 MembershipResponse;
     126 DigestReport;
     127 openraft::Entry<TypeConfig>;
-    128 Introduction;
-    129 Recognition;
+    128 IntroductionRequest;
+    129 IntroductionResponse;
     130 PreVoteRequest;
     131 PreVoteResponse;
-    132 Announcement;
-    133 Renew;
+    132 AddressAnnouncement;
+    133 RenewalRequest;
     134 RenewalOutcome;
-    135 Answered;
-    136 Supported;
+    135 GatewayResponse;
+    136 LevelResponse;
 }
 
 /// Starts a snapshot, or resumes an interrupted one.
@@ -120,12 +120,12 @@ pub(crate) struct SnapshotInstall {
 
 /// An empty message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Done;
+pub(crate) struct EmptyMessage;
 
 /// The result of a proposal at the leader.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Proposed {
-    Committed(Outcome),
+pub(crate) enum ProposeResponse {
+    Committed(CommandOutcome),
     /// Nothing was done: another node leads, or there is no leader.
     NotLeader,
     /// Nothing was done: the leader has no quorum.
@@ -144,9 +144,10 @@ pub(crate) enum Proposed {
 
 /// A voter's answer to the step of a user.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Answered {
+pub(crate) enum GatewayResponse {
     /// The voter has handled the step.
-    Dealt(Vec<u8>),
+    #[serde(rename = "Dealt")]
+    Handled(Vec<u8>),
     /// Nothing was done: the node sends too many requests.
     Busy,
     /// Nothing was done: the voter cannot serve now.
@@ -155,14 +156,14 @@ pub(crate) enum Answered {
 
 /// What the receiver's program supports.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Supported {
+pub(crate) struct LevelResponse {
     pub(crate) level: FeatureLevel,
     pub(crate) version: String,
 }
 
 /// The log index that a linearizable read must have applied.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum ReadPoint {
+pub(crate) enum ReadIndexResponse {
     /// The index, or `None` for an empty log.
     At(Option<u64>),
     /// The node does not lead, or has no quorum.
@@ -181,11 +182,11 @@ pub(crate) struct PreVoteResponse(pub(crate) bool);
 
 /// The address at which peers reach the sender from now on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Announcement(pub(crate) HostPort);
+pub(crate) struct AddressAnnouncement(pub(crate) HostPort);
 
 /// The leader's view of the cluster.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Report {
+pub(crate) struct LeaderReport {
     pub(crate) term: u64,
     pub(crate) quorum: bool,
     pub(crate) last_log: u64,
@@ -195,7 +196,7 @@ pub(crate) struct Report {
 
 /// Asks for a new certificate. The sender's current certificate and the registry determine its names.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Renew {
+pub(crate) struct RenewalRequest {
     /// The signing request (PKCS#10, PEM).
     pub(crate) csr: String,
     /// The actor for the audit record.
@@ -213,7 +214,7 @@ pub(crate) enum RenewalOutcome {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Change {
+pub(crate) enum MembershipChange {
     /// Adds a member without a vote, or updates the address of an existing member from the registry.
     AddLearner {
         node: NodeId,
@@ -251,7 +252,7 @@ pub(crate) enum Change {
     },
 }
 
-impl Change {
+impl MembershipChange {
     /// The node that this change removes, if any.
     pub(crate) fn removes(&self) -> Option<NodeId> {
         match self {
@@ -267,7 +268,7 @@ impl Change {
 
 /// The result of a change.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Changed {
+pub(crate) enum MembershipResponse {
     /// Done. The node is the changed one, or the new leader.
     Done(NodeId),
     Failed(MembershipError),

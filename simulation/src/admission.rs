@@ -1,13 +1,13 @@
 //! Admits a node to the simulated realm, at its start and during the faults.
 
 use crate::clients;
-use crate::stage::Stage;
-use crate::stage::node::SimulatedNode;
+use crate::context::SimContext;
+use crate::context::node::SimulatedNode;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, AdmitNode, Command, NewNode};
-use passquorum_domain::state::instance::{KeyWrap, Role};
-use passquorum_domain::state::outcome::{Effect, Outcome};
+use passquorum_domain::state::instance::{KeyWrap, NodeRole};
+use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome};
 use passquorum_domain::state::token::JoinToken;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{JoinTokenId, KeyedHash, NodeId, RequestId};
@@ -23,10 +23,10 @@ pub(super) const CHECK_INTERVAL: Duration = Duration::from_millis(50);
 
 /// Admits a node through another one and starts it. It may replace a third node with the same role.
 pub async fn admit(
-    stage: &Stage,
+    stage: &SimContext,
     through: &SimulatedNode,
     rng: &mut SmallRng,
-    role: Role,
+    role: NodeRole,
     replaces: Option<NodeId>,
     deadline: Instant,
 ) -> Option<Arc<SimulatedNode>> {
@@ -42,7 +42,7 @@ pub async fn admit(
     let wrap = role.holds_keys().then(wrap);
     let admit = AdmitNode { token: id, secret, node: new_node(&host), wrap };
     match commit(through, rng, Action::AdmitNode(Box::new(admit)), deadline).await? {
-        Ok(Effect::Admitted(id)) => Some(stage.bring_on(id, role, host)),
+        Ok(CommandEffect::Admitted(id)) => Some(stage.bring_on(id, role, host)),
         _ => None,
     }
 }
@@ -53,7 +53,7 @@ pub(super) async fn commit(
     rng: &mut SmallRng,
     action: Action,
     deadline: Instant,
-) -> Option<Outcome> {
+) -> Option<CommandOutcome> {
     let at = node.clock.now();
     let request = RequestId::internal(at, clients::uuid(rng));
     let command = Command { request, at, actor: Actor::Realm, detail: None, action };

@@ -1,11 +1,11 @@
 //! Simulated operators who change the cluster during faults: nodes join, are promoted and removed, and leadership is transferred.
 
 use crate::admission;
-use crate::stage::node::SimulatedNode;
-use crate::stage::{Act, Stage};
-use passquorum_domain::ports::{Membership as _, MembershipError, Removal};
+use crate::context::node::SimulatedNode;
+use crate::context::{SimContext, SimPhase};
+use passquorum_domain::ports::{MembershipAdmin as _, MembershipError, RemovalMode};
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use rand::Rng as _;
 use rand::rngs::SmallRng;
@@ -17,26 +17,26 @@ use tokio::time::{Instant, sleep, timeout};
 /// How long an operator waits for a command.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(20);
 /// The most nodes at the same time.
-const MOST_NODES: usize = 7;
+const MAX_NODES: usize = 7;
 
 /// Runs until the faults end.
-pub async fn work(stage: Arc<Stage>) {
+pub async fn work(stage: Arc<SimContext>) {
     let mut rng = stage.generator();
-    while stage.act() == Act::Faults {
+    while stage.act() == SimPhase::Faults {
         sleep(stage.plan.churn_every.mul_f64(rng.gen_range(0.2..1.8))).await;
-        let voters: Vec<_> = stage.nodes().into_iter().filter(|node| node.role == Role::Voter).collect();
+        let voters: Vec<_> = stage.nodes().into_iter().filter(|node| node.role == NodeRole::Voter).collect();
         let Some(through) =
             voters.iter().filter(|node| node.is_up()).collect::<Vec<_>>().choose(&mut rng).copied()
         else {
             continue;
         };
         match rng.gen_range(0..6) {
-            0 if stage.nodes().len() < MOST_NODES => {
-                let roles = [Role::Voter, Role::Voter, Role::SiteLearner, Role::DmzLearner];
-                let role = roles.choose(&mut rng).copied().unwrap_or(Role::Voter);
+            0 if stage.nodes().len() < MAX_NODES => {
+                let roles = [NodeRole::Voter, NodeRole::Voter, NodeRole::SiteLearner, NodeRole::DmzLearner];
+                let role = roles.choose(&mut rng).copied().unwrap_or(NodeRole::Voter);
                 let deadline = Instant::now() + Duration::from_secs(10);
                 let replaces = voters.choose(&mut rng).filter(|_| rng.gen_bool(0.4));
-                let replaces = replaces.filter(|_| role == Role::Voter).map(|node| node.id);
+                let replaces = replaces.filter(|_| role == NodeRole::Voter).map(|node| node.id);
                 admission::admit(&stage, through, &mut rng, role, replaces, deadline).await;
             }
             1 => remove(&stage, through, voters.len(), &mut rng).await,
@@ -51,12 +51,12 @@ pub async fn work(stage: Arc<Stage>) {
     }
 }
 
-async fn remove(stage: &Stage, through: &SimulatedNode, voters: usize, rng: &mut SmallRng) {
+async fn remove(stage: &SimContext, through: &SimulatedNode, voters: usize, rng: &mut SmallRng) {
     let nodes = stage.nodes();
     let removable: Vec<NodeId> =
-        nodes.iter().filter(|node| voters > 3 || node.role != Role::Voter).map(|node| node.id).collect();
+        nodes.iter().filter(|node| voters > 3 || node.role != NodeRole::Voter).map(|node| node.id).collect();
     let Some(node) = removable.choose(rng).copied() else { return };
-    let removal = if rng.r#gen() { Removal::Careful } else { Removal::Forced };
+    let removal = if rng.r#gen() { RemovalMode::Safe } else { RemovalMode::Forced };
     let removed =
         through.ask(move |ports| async move { ports.cluster.remove(node, removal, Actor::Realm).await });
     if let Ok(Ok(Ok(()) | Err(MembershipError::NoSuchNode(_)))) = timeout(COMMAND_TIMEOUT, removed).await {

@@ -1,17 +1,19 @@
 //! Clients that write and read labels through any node, like the API. A write with an unknown outcome is repeated with the same request id,
 //! possibly at another node. The history records every operation and its answer.
 
-use crate::history::{Answer, Condition, Deleted, Op, Operation, Present, PutOutcome};
-use crate::stage::node::SimulatedNode;
-use crate::stage::{Act, Stage};
+use crate::context::node::SimulatedNode;
+use crate::context::{SimContext, SimPhase};
+use crate::history::{
+    ClientOperation, CurrentRevision, DeleteOutcome, LabelOp, OpResponse, PutOutcome, WriteCondition,
+};
 use crate::time;
-use crate::trace::What;
+use crate::trace::TraceEventKind;
 use passquorum_domain::ports::{Clock as _, Consensus as _, Consistency, ProposeError, ReadError};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
-use passquorum_domain::state::outcome::{Effect, Outcome, Rejection};
+use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::RequestId;
 use rand::rngs::SmallRng;
@@ -23,12 +25,12 @@ use tokio::time::{sleep, timeout};
 use uuid::Uuid;
 
 /// How long a client waits for an answer.
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(8);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(8);
 /// How often a write with an unknown outcome is sent at most.
-const TRIES: u32 = 3;
+const MAX_ATTEMPTS: u32 = 3;
 
-pub struct Client {
-    stage: Arc<Stage>,
+pub struct LabelClient {
+    stage: Arc<SimContext>,
     id: u32,
     rng: SmallRng,
     /// The last known revision of each label, for conditional writes.
@@ -36,9 +38,9 @@ pub struct Client {
     written: u32,
 }
 
-impl Client {
+impl LabelClient {
     #[must_use]
-    pub fn new(stage: Arc<Stage>, id: u32) -> Self {
+    pub fn new(stage: Arc<SimContext>, id: u32) -> Self {
         let rng = stage.generator();
         let told = vec![None; stage.plan.labels as usize];
         Self { stage, id, rng, told, written: 0 }
@@ -46,7 +48,7 @@ impl Client {
 
     /// Runs until the faults end.
     pub async fn work(mut self) {
-        while self.stage.act() == Act::Faults {
+        while self.stage.act() == SimPhase::Faults {
             let pause = self.stage.plan.pause.mul_f64(self.rng.r#gen());
             sleep(pause).await;
             let label = self.rng.gen_range(0..self.told.len());
@@ -59,15 +61,15 @@ impl Client {
     /// Reads every label through one node.
     pub async fn read_all(&mut self, node: &Arc<SimulatedNode>) {
         for label in 0..self.told.len() {
-            self.perform(label, Op::Get { key: key_of(label) }, Arc::clone(node)).await;
+            self.perform(label, LabelOp::Get { key: key_of(label) }, Arc::clone(node)).await;
         }
     }
 
     /// Writes one label through one node. Returns whether the write was acknowledged.
     pub async fn write_one(&mut self, node: &Arc<SimulatedNode>) -> bool {
-        let op = self.put(0, Condition::Always);
+        let op = self.put(0, WriteCondition::Always);
         let answer = self.perform(0, op, Arc::clone(node)).await;
-        matches!(answer, Some(Answer::Put(PutOutcome::Ok { .. })))
+        matches!(answer, Some(OpResponse::Put(PutOutcome::Ok { .. })))
     }
 
     fn pick(&mut self) -> Option<Arc<SimulatedNode>> {
@@ -75,32 +77,32 @@ impl Client {
         up.choose(&mut self.rng).cloned()
     }
 
-    fn draw(&mut self, label: usize) -> Op {
+    fn draw(&mut self, label: usize) -> LabelOp {
         let told = self.told.get(label).copied().flatten();
         let condition = match self.rng.gen_range(0..10) {
-            0 => Condition::Absent,
-            1..=4 => told.map_or(Condition::Absent, Condition::Revision),
-            _ => Condition::Always,
+            0 => WriteCondition::Absent,
+            1..=4 => told.map_or(WriteCondition::Absent, WriteCondition::Revision),
+            _ => WriteCondition::Always,
         };
         match self.rng.gen_range(0..10) {
-            0..=3 => Op::Get { key: key_of(label) },
-            4 if condition != Condition::Absent => Op::Delete { key: key_of(label), condition },
+            0..=3 => LabelOp::Get { key: key_of(label) },
+            4 if condition != WriteCondition::Absent => LabelOp::Delete { key: key_of(label), condition },
             _ => self.put(label, condition),
         }
     }
 
-    fn put(&mut self, label: usize, condition: Condition) -> Op {
+    fn put(&mut self, label: usize, condition: WriteCondition) -> LabelOp {
         self.written += 1;
-        Op::Put { key: key_of(label), value: format!("c{}-{}", self.id, self.written), condition }
+        LabelOp::Put { key: key_of(label), value: format!("c{}-{}", self.id, self.written), condition }
     }
 
-    async fn perform(&mut self, label: usize, op: Op, node: Arc<SimulatedNode>) -> Option<Answer> {
+    async fn perform(&mut self, label: usize, op: LabelOp, node: Arc<SimulatedNode>) -> Option<OpResponse> {
         let trace = Arc::clone(&self.stage.surroundings.trace);
         let invoked = time::stamp();
-        trace.record(What::Client(self.id, format!("{op:?} on {}", node.id)));
+        trace.record(TraceEventKind::Client(self.id, format!("{op:?} on {}", node.id)));
         let answer = match &op {
-            Op::Get { key } => read(&node, key).await,
-            Op::Put { key, value, condition } => {
+            LabelOp::Get { key } => read(&node, key).await,
+            LabelOp::Put { key, value, condition } => {
                 let action = Action::PutLabel {
                     key: label_key(key),
                     value: Blob::from(value.as_bytes()),
@@ -108,7 +110,7 @@ impl Client {
                 };
                 self.write(action, &node).await.map(put_answer)
             }
-            Op::Delete { key, condition } => {
+            LabelOp::Delete { key, condition } => {
                 let action =
                     Action::RemoveLabel { key: label_key(key), condition: label_condition(*condition) };
                 self.write(action, &node).await.map(delete_answer)
@@ -117,30 +119,30 @@ impl Client {
         let answer = answer.flatten();
         if let Some(told) = self.told.get_mut(label) {
             match answer {
-                Some(Answer::Put(PutOutcome::Ok { revision })) => *told = Some(revision),
+                Some(OpResponse::Put(PutOutcome::Ok { revision })) => *told = Some(revision),
                 Some(
-                    Answer::Get { revision, .. }
-                    | Answer::Put(PutOutcome::Refused(Present { revision: Some(revision) })),
+                    OpResponse::Get { revision, .. }
+                    | OpResponse::Put(PutOutcome::Refused(CurrentRevision { revision: Some(revision) })),
                 ) => *told = revision,
-                Some(Answer::Delete(_)) => *told = None,
+                Some(OpResponse::Delete(_)) => *told = None,
                 _ => {}
             }
         }
         let returned = answer.is_some().then(time::stamp);
-        trace.record(What::Client(self.id, format!("was told {answer:?}")));
-        self.stage.note(Operation { client: self.id, invoked, returned, op, result: answer.clone() });
+        trace.record(TraceEventKind::Client(self.id, format!("was told {answer:?}")));
+        self.stage.note(ClientOperation { client: self.id, invoked, returned, op, result: answer.clone() });
         answer
     }
 
-    /// Sends a write until its outcome is known, but at most [`TRIES`] times. `Some(None)` means that nothing was written.
-    async fn write(&mut self, action: Action, first: &Arc<SimulatedNode>) -> Option<Option<Outcome>> {
+    /// Sends a write until its outcome is known, but at most [`MAX_ATTEMPTS`] times. `Some(None)` means that nothing was written.
+    async fn write(&mut self, action: Action, first: &Arc<SimulatedNode>) -> Option<Option<CommandOutcome>> {
         let uuid = uuid(&mut self.rng);
         let request = if self.rng.r#gen() { RequestId::Internal(uuid) } else { RequestId::Client(uuid) };
         let at = first.clock.now();
         let command = Command { request, at, actor: Actor::Anonymous, detail: None, action };
         let mut node = Arc::clone(first);
         let mut in_doubt = false;
-        for _ in 0..TRIES {
+        for _ in 0..MAX_ATTEMPTS {
             match propose(&node, command.clone()).await {
                 Some(Ok(Err(Rejection::TooOld))) => return None,
                 Some(Ok(outcome)) => return Some(Some(outcome)),
@@ -156,44 +158,44 @@ impl Client {
 }
 
 /// Proposes a command at a node. Returns none if the node went down or did not answer.
-pub async fn propose(node: &SimulatedNode, command: Command) -> Option<Result<Outcome, ProposeError>> {
+pub async fn propose(node: &SimulatedNode, command: Command) -> Option<Result<CommandOutcome, ProposeError>> {
     let answer = node.ask(move |ports| async move { ports.cluster.propose(command).await });
-    timeout(ANSWER_TIMEOUT, answer).await.ok()?.ok()
+    timeout(RESPONSE_TIMEOUT, answer).await.ok()?.ok()
 }
 
 /// Reads the linearizable state at a node. Returns none if the node went down or did not answer.
-pub async fn linearizable(node: &SimulatedNode) -> Option<Result<Arc<State>, ReadError>> {
+pub async fn linearizable(node: &SimulatedNode) -> Option<Result<Arc<RealmState>, ReadError>> {
     let answer = node.ask(|ports| async move { ports.cluster.read(Consistency::Linearizable).await });
-    timeout(ANSWER_TIMEOUT, answer).await.ok()?.ok()
+    timeout(RESPONSE_TIMEOUT, answer).await.ok()?.ok()
 }
 
-async fn read(node: &SimulatedNode, key: &str) -> Option<Option<Answer>> {
-    let Ok(state) = linearizable(node).await? else { return Some(Some(Answer::NothingDone)) };
+async fn read(node: &SimulatedNode, key: &str) -> Option<Option<OpResponse>> {
+    let Ok(state) = linearizable(node).await? else { return Some(Some(OpResponse::NothingDone)) };
     let label = state.label(&label_key(key));
     let value = label.map(|label| String::from_utf8_lossy(label.value.as_bytes()).into_owned());
-    Some(Some(Answer::Get { value, revision: label.map(|label| label.revision) }))
+    Some(Some(OpResponse::Get { value, revision: label.map(|label| label.revision) }))
 }
 
-fn put_answer(outcome: Option<Outcome>) -> Option<Answer> {
+fn put_answer(outcome: Option<CommandOutcome>) -> Option<OpResponse> {
     match outcome {
-        None => Some(Answer::NothingDone),
-        Some(Ok(Effect::Label(revision))) => Some(Answer::Put(PutOutcome::Ok { revision })),
+        None => Some(OpResponse::NothingDone),
+        Some(Ok(CommandEffect::Label(revision))) => Some(OpResponse::Put(PutOutcome::Ok { revision })),
         Some(Err(Rejection::ConditionFailed { current })) => {
-            Some(Answer::Put(PutOutcome::Refused(Present { revision: Some(current) })))
+            Some(OpResponse::Put(PutOutcome::Refused(CurrentRevision { revision: Some(current) })))
         }
         Some(_) => None,
     }
 }
 
-fn delete_answer(outcome: Option<Outcome>) -> Option<Answer> {
+fn delete_answer(outcome: Option<CommandOutcome>) -> Option<OpResponse> {
     match outcome {
-        None => Some(Answer::NothingDone),
-        Some(Ok(Effect::Label(_))) => Some(Answer::Delete(Deleted::Ok(()))),
+        None => Some(OpResponse::NothingDone),
+        Some(Ok(CommandEffect::Label(_))) => Some(OpResponse::Delete(DeleteOutcome::Ok(()))),
         Some(Err(Rejection::ConditionFailed { current })) => {
-            Some(Answer::Delete(Deleted::Refused(Present { revision: Some(current) })))
+            Some(OpResponse::Delete(DeleteOutcome::Refused(CurrentRevision { revision: Some(current) })))
         }
         Some(Err(Rejection::NotFound)) => {
-            Some(Answer::Delete(Deleted::Refused(Present { revision: Some(None) })))
+            Some(OpResponse::Delete(DeleteOutcome::Refused(CurrentRevision { revision: Some(None) })))
         }
         Some(_) => None,
     }
@@ -216,10 +218,10 @@ pub(crate) fn label_key(key: &str) -> LabelKey {
     LabelKey::parse(key).unwrap_or_else(|_| unreachable!("a valid key"))
 }
 
-fn label_condition(condition: Condition) -> LabelCondition {
+fn label_condition(condition: WriteCondition) -> LabelCondition {
     match condition {
-        Condition::Always => LabelCondition::Always,
-        Condition::Absent => LabelCondition::Absent,
-        Condition::Revision(revision) => LabelCondition::Revision(revision),
+        WriteCondition::Always => LabelCondition::Always,
+        WriteCondition::Absent => LabelCondition::Absent,
+        WriteCondition::Revision(revision) => LabelCondition::Revision(revision),
     }
 }

@@ -3,16 +3,17 @@
 //!
 //! A request may take effect after its sender has given up or crashed. That is how the last write of a frozen leader behaves.
 
-use crate::invariant::Broken;
-use crate::invariant::mirror_fenced::{Fences, MirrorWrite, Shown};
+use crate::invariant::InvariantError;
+use crate::invariant::mirror_fenced::{FenceChecker, MirrorModel, MirrorWrite};
+use crate::monitor::InvariantMonitor;
 use crate::time;
-use crate::trace::{Trace, What};
-use crate::watch::Watch;
+use crate::trace::{Trace, TraceEventKind};
 use async_trait::async_trait;
 use passquorum_domain::ports::{
-    Container, ContainerError, DirectoryError, DirectoryReason, Fence, Held, Leadership, Retry,
+    ContainerContent, ContainerError, DirectoryError, DirectoryErrorKind, Fence, Leadership, RetrySafety,
+    StorageContainer,
 };
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::NodeId;
 use rand::rngs::SmallRng;
@@ -23,29 +24,29 @@ use std::time::Duration;
 use tokio::time::sleep;
 
 /// How long a node waits for an answer.
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The domain controller, which all nodes of a run share.
 pub struct MirrorController {
     trace: Arc<Trace>,
-    watch: Arc<Watch>,
+    watch: Arc<InvariantMonitor>,
     blind: bool,
-    inner: Mutex<Inner>,
+    inner: Mutex<MirrorControllerState>,
 }
 
-struct Inner {
+struct MirrorControllerState {
     rng: SmallRng,
     calm: bool,
-    held: Option<Held>,
+    held: Option<ContainerContent>,
     /// The writes in transit, by their time of arrival and the order in which they were sent.
-    under_way: BTreeMap<(Duration, u64), Write>,
+    under_way: BTreeMap<(Duration, u64), InFlightWrite>,
     outcomes: BTreeMap<u64, Result<(), ContainerError>>,
     sent: u64,
-    fences: Fences,
-    shown: Shown,
+    fences: FenceChecker,
+    shown: MirrorModel,
 }
 
-struct Write {
+struct InFlightWrite {
     by: NodeId,
     seen: Option<Fence>,
     fence: Fence,
@@ -53,7 +54,7 @@ struct Write {
 }
 
 /// The fate of one request.
-struct Passage {
+struct RequestFaults {
     there: Duration,
     back: Duration,
     arrives: bool,
@@ -63,16 +64,16 @@ struct Passage {
 impl MirrorController {
     /// A controller without a container. `blind` plants a bug: the controller accepts every write without comparing the fence.
     #[must_use]
-    pub fn new(seed: u64, trace: Arc<Trace>, watch: Arc<Watch>, blind: bool) -> Self {
-        let inner = Inner {
+    pub fn new(seed: u64, trace: Arc<Trace>, watch: Arc<InvariantMonitor>, blind: bool) -> Self {
+        let inner = MirrorControllerState {
             rng: SmallRng::seed_from_u64(seed ^ 0xdc),
             calm: false,
             held: None,
             under_way: BTreeMap::new(),
             outcomes: BTreeMap::new(),
             sent: 0,
-            fences: Fences::default(),
-            shown: Shown::default(),
+            fences: FenceChecker::default(),
+            shown: MirrorModel::default(),
         };
         Self { trace, watch, blind, inner: Mutex::new(inner) }
     }
@@ -88,7 +89,7 @@ impl MirrorController {
     }
 
     /// Records the state that a node has at an index.
-    pub fn observe(&self, node: NodeId, index: u64, state: &Arc<State>) {
+    pub fn observe(&self, node: NodeId, index: u64, state: &Arc<RealmState>) {
         if let Err(broken) = self.inner().shown.observe(node, index, state) {
             self.watch.breaks(broken);
         }
@@ -101,14 +102,14 @@ impl MirrorController {
 
     /// The content of the container. None while a write is in transit.
     #[must_use]
-    pub fn settled(&self) -> Option<Held> {
+    pub fn settled(&self) -> Option<ContainerContent> {
         self.arrive(time::now());
         let inner = self.inner();
         inner.held.clone().filter(|_| inner.under_way.is_empty())
     }
 
     /// Checks that each document that was ever written shows a state that existed, and its leader.
-    pub fn judge(&self) -> Result<(), Broken> {
+    pub fn judge(&self) -> Result<(), InvariantError> {
         let inner = self.inner();
         inner.fences.written().iter().try_for_each(|written| inner.shown.judge(written))
     }
@@ -120,9 +121,9 @@ impl MirrorController {
             let ((_, number), write) = next.remove_entry();
             let present = inner.held.as_ref().map(|held| held.fence);
             let outcome = if self.blind || present == write.seen {
-                let Write { by, fence, document, .. } = write;
-                self.trace.record(What::Mirrored(by, fence));
-                inner.held = Some(Held { fence, document: document.clone() });
+                let InFlightWrite { by, fence, document, .. } = write;
+                self.trace.record(TraceEventKind::Mirrored(by, fence));
+                inner.held = Some(ContainerContent { fence, document: document.clone() });
                 if let Err(broken) = inner.fences.observe(MirrorWrite { by, fence, document }) {
                     self.watch.breaks(broken);
                 }
@@ -134,7 +135,7 @@ impl MirrorController {
         }
     }
 
-    fn send(&self, write: Write, passage: &Passage) -> (Duration, u64) {
+    fn send(&self, write: InFlightWrite, passage: &RequestFaults) -> (Duration, u64) {
         let mut inner = self.inner();
         inner.sent += 1;
         let key = (time::now() + passage.there, inner.sent);
@@ -144,7 +145,7 @@ impl MirrorController {
         key
     }
 
-    fn passage(&self) -> Passage {
+    fn passage(&self) -> RequestFaults {
         let mut inner = self.inner();
         let calm = inner.calm;
         let rng = &mut inner.rng;
@@ -153,10 +154,15 @@ impl MirrorController {
         let slow = ms(30..12_000);
         let back = ms(1..30);
         let draw = if calm { 9 } else { rng.gen_range(0..10) };
-        Passage { there: if draw < 3 { slow } else { quick }, back, arrives: draw != 3, answered: draw != 4 }
+        RequestFaults {
+            there: if draw < 3 { slow } else { quick },
+            back,
+            arrives: draw != 3,
+            answered: draw != 4,
+        }
     }
 
-    fn inner(&self) -> MutexGuard<'_, Inner> {
+    fn inner(&self) -> MutexGuard<'_, MirrorControllerState> {
         self.inner.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -167,17 +173,17 @@ pub struct SimulatedContainer {
     pub controller: Arc<MirrorController>,
 }
 
-fn failure(operation: &'static str, reason: DirectoryReason, retry: Retry) -> ContainerError {
+fn failure(operation: &'static str, reason: DirectoryErrorKind, retry: RetrySafety) -> ContainerError {
     DirectoryError { dc: "dc".to_owned(), operation, reason, ad_code: None, retry }.into()
 }
 
 #[async_trait]
-impl Container for SimulatedContainer {
-    async fn read(&self) -> Result<Option<Held>, ContainerError> {
+impl StorageContainer for SimulatedContainer {
+    async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
         let passage = self.controller.passage();
-        if !passage.arrives || !passage.answered || passage.there > ANSWER_TIMEOUT {
-            sleep(ANSWER_TIMEOUT).await;
-            return Err(failure("read container", DirectoryReason::Unreachable, Retry::Safe));
+        if !passage.arrives || !passage.answered || passage.there > RESPONSE_TIMEOUT {
+            sleep(RESPONSE_TIMEOUT).await;
+            return Err(failure("read container", DirectoryErrorKind::Unreachable, RetrySafety::Safe));
         }
         let arrives = time::now() + passage.there;
         sleep(passage.there).await;
@@ -189,7 +195,7 @@ impl Container for SimulatedContainer {
 
     async fn remove(&self) -> Result<(), ContainerError> {
         // No simulated operator rebuilds the container.
-        Err(failure("remove container", DirectoryReason::Refused, Retry::Pointless))
+        Err(failure("remove container", DirectoryErrorKind::Refused, RetrySafety::Pointless))
     }
 
     async fn swap(&self, seen: Option<Fence>, fence: Fence, document: &Blob) -> Result<(), ContainerError> {
@@ -197,18 +203,18 @@ impl Container for SimulatedContainer {
             fence.may_replace(seen)?;
         }
         let passage = self.controller.passage();
-        let write = Write { by: self.node, seen, fence, document: document.clone() };
+        let write = InFlightWrite { by: self.node, seen, fence, document: document.clone() };
         let (arrives, number) = self.controller.send(write, &passage);
-        if !passage.arrives || passage.there > ANSWER_TIMEOUT {
-            sleep(ANSWER_TIMEOUT).await;
-            return Err(failure("write container", DirectoryReason::NoAnswer, Retry::Unknown));
+        if !passage.arrives || passage.there > RESPONSE_TIMEOUT {
+            sleep(RESPONSE_TIMEOUT).await;
+            return Err(failure("write container", DirectoryErrorKind::NoResponse, RetrySafety::Unknown));
         }
         sleep(passage.there).await;
         self.controller.arrive(arrives);
         let outcome = self.controller.inner().outcomes.remove(&number);
         if !passage.answered {
-            sleep(ANSWER_TIMEOUT).await;
-            return Err(failure("write container", DirectoryReason::NoAnswer, Retry::Unknown));
+            sleep(RESPONSE_TIMEOUT).await;
+            return Err(failure("write container", DirectoryErrorKind::NoResponse, RetrySafety::Unknown));
         }
         sleep(passage.back).await;
         outcome.unwrap_or(Err(ContainerError::Changed))

@@ -9,15 +9,15 @@ pub mod directory_faults;
 pub mod domain;
 mod port;
 
-pub use account::Rules;
-pub use account::User;
-pub use directory_faults::Climate;
-pub use domain::Domain;
+pub use account::SimulatedAccount;
+pub use account::SimulatedDomainPolicy;
+pub use directory_faults::FaultRates;
+pub use domain::SimulatedDomain;
 
-use crate::ledger::{Fact, Ledger};
-use directory_faults::{Fate, Weather};
+use crate::fact_log::{Fact, FactLog};
+use directory_faults::{CallDelivery, DirectoryFaultInjector};
 use passquorum_domain::directory::ObjectGuid;
-use passquorum_domain::ports::{Clock, DirectoryError, DirectoryReason, Retry};
+use passquorum_domain::ports::{Clock, DirectoryError, DirectoryErrorKind, RetrySafety};
 use passquorum_domain::types::ids::{ConnectionId, NodeId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use rand::rngs::SmallRng;
@@ -25,27 +25,27 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-const DC: &str = "dc1.sim.example";
+const DC_HOST: &str = "dc1.sim.example";
 
 /// The domain controller and the network to it.
 pub struct SimulatedController {
     clock: Arc<dyn Clock>,
-    ledger: Arc<Ledger>,
-    inner: Mutex<Inner>,
+    ledger: Arc<FactLog>,
+    inner: Mutex<SimulatedControllerState>,
     /// Plants a bug: a reset changes the account that has the name now, not the object that was found.
     by_name: bool,
 }
 
-struct Inner {
-    domain: Domain,
-    weather: Weather,
+struct SimulatedControllerState {
+    domain: SimulatedDomain,
+    weather: DirectoryFaultInjector,
     /// The requests in transit, by their time of arrival and the order in which they were sent.
-    under_way: BTreeMap<(Timestamp, u64), Request>,
+    under_way: BTreeMap<(Timestamp, u64), InFlightRequest>,
     sent: u64,
 }
 
-type Request = Box<dyn FnOnce(&mut Domain, Timestamp, &Ledger) + Send>;
-type Slot<T> = Arc<Mutex<Option<Result<T, DirectoryReason>>>>;
+type InFlightRequest = Box<dyn FnOnce(&mut SimulatedDomain, Timestamp, &FactLog) + Send>;
+type ResultSlot<T> = Arc<Mutex<Option<Result<T, DirectoryErrorKind>>>>;
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
@@ -61,15 +61,16 @@ impl SimulatedController {
     /// A domain with an accurate clock.
     #[must_use]
     pub fn new(
-        domain: Domain,
-        climate: Climate,
+        domain: SimulatedDomain,
+        climate: FaultRates,
         rng: SmallRng,
         clock: Arc<dyn Clock>,
-        ledger: Arc<Ledger>,
+        ledger: Arc<FactLog>,
         by_name: bool,
     ) -> Self {
-        let weather = Weather::new(climate, rng);
-        let inner = Mutex::new(Inner { domain, weather, under_way: BTreeMap::new(), sent: 0 });
+        let weather = DirectoryFaultInjector::new(climate, rng);
+        let inner =
+            Mutex::new(SimulatedControllerState { domain, weather, under_way: BTreeMap::new(), sent: 0 });
         Self { clock, ledger, inner, by_name }
     }
 
@@ -80,7 +81,7 @@ impl SimulatedController {
     }
 
     /// Reads the domain, or changes it as a domain administrator would.
-    pub fn with<T>(&self, act: impl FnOnce(&mut Domain) -> T) -> T {
+    pub fn with<T>(&self, act: impl FnOnce(&mut SimulatedDomain) -> T) -> T {
         act(&mut lock(&self.inner).domain)
     }
 
@@ -92,9 +93,9 @@ impl SimulatedController {
     }
 }
 
-impl Inner {
+impl SimulatedControllerState {
     /// Carries out all requests up to a point, in order.
-    fn arrive(&mut self, up_to: (Timestamp, u64), ledger: &Ledger) {
+    fn arrive(&mut self, up_to: (Timestamp, u64), ledger: &FactLog) {
         while let Some(entry) = self.under_way.first_entry().filter(|entry| *entry.key() <= up_to) {
             let at = entry.key().0;
             entry.remove()(&mut self.domain, at, ledger);
@@ -112,9 +113,9 @@ pub struct SimulatedDirectory {
 
 /// Whether a request changes a user. Without an answer the outcome of a change is unknown.
 #[derive(Clone, Copy)]
-enum Kind {
-    Reads,
-    Changes(ObjectGuid),
+enum AccessKind {
+    Read,
+    Write(ObjectGuid),
 }
 
 impl SimulatedDirectory {
@@ -122,25 +123,27 @@ impl SimulatedDirectory {
     async fn call<T: Send + 'static>(
         &self,
         operation: &'static str,
-        kind: Kind,
-        act: impl FnOnce(&mut Domain, Timestamp, Note<'_>) -> Result<T, DirectoryReason> + Send + 'static,
+        kind: AccessKind,
+        act: impl FnOnce(&mut SimulatedDomain, Timestamp, ChangeRecorder<'_>) -> Result<T, DirectoryErrorKind>
+        + Send
+        + 'static,
     ) -> Result<T, DirectoryError> {
         let controller = &self.controller;
         let now = controller.clock.now();
         let no_answer = match kind {
-            Kind::Reads => DirectoryReason::Unreachable,
-            Kind::Changes(_) => DirectoryReason::NoAnswer,
+            AccessKind::Read => DirectoryErrorKind::Unreachable,
+            AccessKind::Write(_) => DirectoryErrorKind::NoResponse,
         };
         let fate = lock(&controller.inner).weather.draw(self.node, now);
         let (after, answer) = match fate {
-            Fate::Down => return Err(error(operation, DirectoryReason::Unreachable)),
-            Fate::Lost(span) => {
+            CallDelivery::Down => return Err(error(operation, DirectoryErrorKind::Unreachable)),
+            CallDelivery::Lost(span) => {
                 pass(span).await;
                 return Err(error(operation, no_answer));
             }
-            Fate::Arrives { after, answer } => (after, answer),
+            CallDelivery::Delivered { after, answer } => (after, answer),
         };
-        let slot: Slot<T> = Arc::default();
+        let slot: ResultSlot<T> = Arc::default();
         let key = self.send(kind, now.plus(after), Arc::clone(&slot), act);
         pass(after).await;
         lock(&controller.inner).arrive(key, &controller.ledger);
@@ -157,20 +160,22 @@ impl SimulatedDirectory {
 
     fn send<T: Send + 'static>(
         &self,
-        kind: Kind,
+        kind: AccessKind,
         arrives: Timestamp,
-        slot: Slot<T>,
-        act: impl FnOnce(&mut Domain, Timestamp, Note<'_>) -> Result<T, DirectoryReason> + Send + 'static,
+        slot: ResultSlot<T>,
+        act: impl FnOnce(&mut SimulatedDomain, Timestamp, ChangeRecorder<'_>) -> Result<T, DirectoryErrorKind>
+        + Send
+        + 'static,
     ) -> (Timestamp, u64) {
         let sent = match kind {
-            Kind::Reads => None,
-            Kind::Changes(guid) => Some(self.controller.ledger.note(Fact::Sent(self.node, guid))),
+            AccessKind::Read => None,
+            AccessKind::Write(guid) => Some(self.controller.ledger.note(Fact::ChangeSent(self.node, guid))),
         };
         let mut inner = lock(&self.controller.inner);
         inner.sent += 1;
         let key = (arrives, inner.sent);
-        let request: Request = Box::new(move |domain, at, ledger| {
-            let outcome = act(domain, at, Note { ledger, sent });
+        let request: InFlightRequest = Box::new(move |domain, at, ledger| {
+            let outcome = act(domain, at, ChangeRecorder { ledger, sent });
             *lock(&slot) = Some(outcome);
         });
         inner.under_way.insert(key, request);
@@ -179,29 +184,29 @@ impl SimulatedDirectory {
 }
 
 /// Records changes that were made.
-struct Note<'a> {
-    ledger: &'a Ledger,
+struct ChangeRecorder<'a> {
+    ledger: &'a FactLog,
     sent: Option<usize>,
 }
 
-impl Note<'_> {
-    fn made(&self, guid: ObjectGuid, change: crate::ledger::Change) {
+impl ChangeRecorder<'_> {
+    fn made(&self, guid: ObjectGuid, change: crate::fact_log::AppliedChange) {
         if let Some(sent) = self.sent {
-            self.ledger.note(Fact::Made(sent, guid, change));
+            self.ledger.note(Fact::ChangeApplied(sent, guid, change));
         }
     }
 }
 
-fn error(operation: &'static str, reason: DirectoryReason) -> DirectoryError {
+fn error(operation: &'static str, reason: DirectoryErrorKind) -> DirectoryError {
     let retry = match reason {
-        DirectoryReason::Unreachable => Retry::Safe,
-        DirectoryReason::NoAnswer => Retry::Unknown,
-        _ => Retry::Pointless,
+        DirectoryErrorKind::Unreachable => RetrySafety::Safe,
+        DirectoryErrorKind::NoResponse => RetrySafety::Unknown,
+        _ => RetrySafety::Pointless,
     };
     let ad_code = match reason {
-        DirectoryReason::PasswordPolicy => Some(0x52D),
-        DirectoryReason::WrongPassword => Some(0x56),
+        DirectoryErrorKind::PasswordPolicy => Some(0x52D),
+        DirectoryErrorKind::WrongPassword => Some(0x56),
         _ => None,
     };
-    DirectoryError { dc: DC.to_owned(), operation, reason, ad_code, retry }
+    DirectoryError { dc: DC_HOST.to_owned(), operation, reason, ad_code, retry }
 }

@@ -5,13 +5,13 @@
 //! the simulation never leaves half a batch, or a batch without its predecessors. Snapshots remain, since they are synced before they
 //! are used. A process that dies leaves everything that it wrote, until a power cut.
 
-use crate::plan::FaultKind;
-use crate::stage::node::SimulatedNode;
-use crate::stage::{Act, Stage};
+use crate::context::node::SimulatedNode;
+use crate::context::{SimContext, SimPhase};
+use crate::scenario::FaultKind;
 use crate::time;
-use crate::trace::What;
+use crate::trace::TraceEventKind;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_storage::engine::{Crash, Refusal};
+use passquorum_storage::engine::{CrashMode, WriteFault};
 use rand::Rng as _;
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom as _;
@@ -21,10 +21,10 @@ use std::time::Duration;
 use turmoil::Sim;
 
 /// A link from one host to another.
-type Link = (String, String);
+type NetworkLink = (String, String);
 
 /// A fault in progress.
-struct Ongoing {
+struct ActiveFault {
     id: u32,
     until: Duration,
     what: Fault,
@@ -33,11 +33,11 @@ struct Ongoing {
 /// What has to be repaired when a fault ends.
 enum Fault {
     /// Messages from the first host do not reach the second.
-    Cut(Vec<Link>),
+    Partition(Vec<NetworkLink>),
     /// Messages between the two hosts are late or lost.
-    Bad(Vec<Link>),
+    BadLinks(Vec<NetworkLink>),
     /// A process is down.
-    Down(Arc<SimulatedNode>),
+    Crash(Arc<SimulatedNode>),
     /// A disk is slow, or refuses writes.
     Disk(Arc<SimulatedNode>),
     /// A clock is wrong.
@@ -45,12 +45,12 @@ enum Fault {
 }
 
 /// Starts and ends the faults.
-pub struct Nemesis {
-    stage: Arc<Stage>,
+pub struct FaultInjector {
+    stage: Arc<SimContext>,
     rng: SmallRng,
     next: Duration,
     faults: u32,
-    ongoing: Vec<Ongoing>,
+    ongoing: Vec<ActiveFault>,
     /// The time of the first fault.
     began: Option<Duration>,
     /// How long after the first fault the power of all nodes fails.
@@ -59,9 +59,9 @@ pub struct Nemesis {
     down: BTreeSet<NodeId>,
 }
 
-impl Nemesis {
+impl FaultInjector {
     #[must_use]
-    pub fn new(stage: Arc<Stage>) -> Self {
+    pub fn new(stage: Arc<SimContext>) -> Self {
         let rng = stage.generator();
         let blackout = stage.plan.blackout_after;
         let ongoing = Vec::new();
@@ -75,12 +75,12 @@ impl Nemesis {
         let act = self.stage.act();
         let (over, ongoing) = std::mem::take(&mut self.ongoing)
             .into_iter()
-            .partition(|fault: &Ongoing| act == Act::Healing || fault.until <= now);
+            .partition(|fault: &ActiveFault| act == SimPhase::Recovery || fault.until <= now);
         self.ongoing = ongoing;
         for fault in over {
             self.end(sim, fault);
         }
-        if act == Act::Faults {
+        if act == SimPhase::Faults {
             let began = *self.began.get_or_insert(now);
             if self.blackout.take_if(|after| now >= began + *after).is_some() {
                 self.black_out(sim, now);
@@ -97,7 +97,7 @@ impl Nemesis {
         if self.down.insert(node.id) {
             let until = time::now() + Duration::from_millis(self.rng.gen_range(100..1000));
             self.faults += 1;
-            self.ongoing.push(Ongoing { id: self.faults, until, what: Fault::Down(node) });
+            self.ongoing.push(ActiveFault { id: self.faults, until, what: Fault::Crash(node) });
         }
     }
 
@@ -106,7 +106,7 @@ impl Nemesis {
         if !self.down.contains(&node.id) {
             sim.crash(node.host.as_str());
             node.was_crashed();
-            self.stage.surroundings.trace.record(What::Down(node.id, "removed".to_owned()));
+            self.stage.surroundings.trace.record(TraceEventKind::Down(node.id, "removed".to_owned()));
         }
     }
 
@@ -132,8 +132,8 @@ impl Nemesis {
 
     fn has_begun(&mut self, description: String, until: Duration, what: Fault) {
         self.faults += 1;
-        self.stage.surroundings.trace.record(What::Fault(self.faults, description));
-        self.ongoing.push(Ongoing { id: self.faults, until, what });
+        self.stage.surroundings.trace.record(TraceEventKind::FaultStarted(self.faults, description));
+        self.ongoing.push(ActiveFault { id: self.faults, until, what });
     }
 
     /// Cuts the power of all nodes at once. Each node restarts at a different time.
@@ -174,15 +174,15 @@ impl Nemesis {
         sim.crash(victim.host.as_str());
         let unsynced = victim.disk.raft.unsynced();
         let kept = self.rng.gen_range(0..=unsynced);
-        victim.disk.crash(Crash::KeepFirst(kept));
+        victim.disk.crash(CrashMode::KeepFirst(kept));
         self.is_down(victim, format!("power cut, {kept} of {unsynced} unsynced batches kept"))
     }
 
     fn is_down(&mut self, victim: Arc<SimulatedNode>, why: String) -> (String, Fault) {
         victim.was_crashed();
         self.down.insert(victim.id);
-        self.stage.surroundings.trace.record(What::Down(victim.id, why.clone()));
-        (format!("crash of node {}: {why}", victim.id), Fault::Down(victim))
+        self.stage.surroundings.trace.record(TraceEventKind::Down(victim.id, why.clone()));
+        (format!("crash of node {}: {why}", victim.id), Fault::Crash(victim))
     }
 
     fn cut(&mut self, sim: &mut Sim<'_>, victim: &SimulatedNode) -> (String, Fault) {
@@ -201,7 +201,7 @@ impl Nemesis {
         }
         let words = ["out of", "into", "around", "around"];
         let word = words.get(direction).unwrap_or(&"around");
-        (format!("cut of {} links {word} node {}", cut.len(), victim.id), Fault::Cut(cut))
+        (format!("cut of {} links {word} node {}", cut.len(), victim.id), Fault::Partition(cut))
     }
 
     fn spoil(&mut self, sim: &mut Sim<'_>, victim: &SimulatedNode) -> (String, Fault) {
@@ -213,10 +213,10 @@ impl Nemesis {
             sim.set_link_fail_rate(from.as_str(), to.as_str(), loss);
         }
         let description = format!("bad links of node {}: up to {latency:?}, {loss:.3} lost", victim.id);
-        (description, Fault::Bad(links))
+        (description, Fault::BadLinks(links))
     }
 
-    fn links(&mut self, victim: &SimulatedNode, share: f64) -> Vec<Link> {
+    fn links(&mut self, victim: &SimulatedNode, share: f64) -> Vec<NetworkLink> {
         let others: Vec<_> = self.stage.nodes().into_iter().filter(|other| other.id != victim.id).collect();
         let chosen = others.into_iter().filter(|_| self.rng.gen_bool(share));
         chosen.map(|other| (victim.host.clone(), other.host.clone())).collect()
@@ -229,7 +229,7 @@ impl Nemesis {
     }
 
     fn full_disk(&mut self, victim: Arc<SimulatedNode>) -> (String, Fault) {
-        victim.disk.raft.refuse_writes(Some(Refusal::DiskFull));
+        victim.disk.raft.refuse_writes(Some(WriteFault::DiskFull));
         (format!("full disk of node {}", victim.id), Fault::Disk(victim))
     }
 
@@ -240,19 +240,19 @@ impl Nemesis {
         (format!("clock of node {} off by {offset} ms", victim.id), Fault::Clock(victim))
     }
 
-    fn end(&mut self, sim: &mut Sim<'_>, fault: Ongoing) {
-        self.stage.surroundings.trace.record(What::Mended(fault.id));
+    fn end(&mut self, sim: &mut Sim<'_>, fault: ActiveFault) {
+        self.stage.surroundings.trace.record(TraceEventKind::FaultEnded(fault.id));
         let plan = &self.stage.plan;
         match fault.what {
-            Fault::Cut(links) => {
+            Fault::Partition(links) => {
                 for (from, to) in links {
                     sim.repair_oneway(from.as_str(), to.as_str());
                 }
             }
-            Fault::Bad(links) => {
+            Fault::BadLinks(links) => {
                 for (from, to) in links {
                     sim.set_link_max_message_latency(from.as_str(), to.as_str(), plan.latency.1);
-                    let loss = if self.stage.act() == Act::Healing { 0.0 } else { plan.loss };
+                    let loss = if self.stage.act() == SimPhase::Recovery { 0.0 } else { plan.loss };
                     sim.set_link_fail_rate(from.as_str(), to.as_str(), loss);
                 }
             }
@@ -261,7 +261,7 @@ impl Nemesis {
                 node.disk.raft.refuse_writes(None);
             }
             Fault::Clock(node) => node.clock.set_offset(0),
-            Fault::Down(node) => {
+            Fault::Crash(node) => {
                 self.down.remove(&node.id);
                 for other in self.stage.nodes() {
                     if other.id != node.id {

@@ -25,17 +25,17 @@ pub mod no_password_twice;
 pub mod no_secret_at_rest;
 pub mod nobody_elses_code;
 pub mod one_change_per_ticket;
+pub mod outcome_accurate;
 pub mod passcode_once;
 pub mod reset_of_the_proved;
 pub mod safeguards_hold;
 pub mod single_use_ticket;
 pub mod state_match;
-pub mod told_the_truth;
 
 /// A broken invariant.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{invariant}: {what}")]
-pub struct Broken {
+pub struct InvariantError {
     /// The name of the invariant.
     pub invariant: &'static str,
     /// The observation that breaks it.
@@ -44,7 +44,7 @@ pub struct Broken {
     pub shown_by: Vec<usize>,
 }
 
-impl Broken {
+impl InvariantError {
     #[must_use]
     pub fn new(invariant: &'static str, what: impl Into<String>) -> Self {
         Self { invariant, what: what.into(), shown_by: Vec::new() }

@@ -8,12 +8,12 @@
 //! - An operation that is possible now and changes nothing is placed at once.
 //! - Revisions only grow, so an order is given up when it has passed a revision that a remaining operation needs.
 
-use crate::history::Operation;
-use crate::model::{Known, Step};
+use crate::history::ClientOperation;
+use crate::model::{LabelModel, ModelStep};
 use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 /// After this many configurations of one label the search gives up.
-const MOST_CONFIGURATIONS: usize = 4_000_000;
+const MAX_CONFIGURATIONS: usize = 4_000_000;
 
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum LinearizabilityError {
@@ -21,7 +21,7 @@ pub enum LinearizabilityError {
     #[error(
         "label {key:?} is not linearizable: {placed} of {total} operations can be placed, then none of {stuck:?}"
     )]
-    No {
+    NotLinearizable {
         key: String,
         /// The most operations that fit into one order.
         placed: usize,
@@ -32,70 +32,70 @@ pub enum LinearizabilityError {
     },
     /// The search gave up.
     #[error(
-        "label {key:?}: no verdict after {MOST_CONFIGURATIONS} configurations; use more labels or fewer clients"
+        "label {key:?}: no verdict after {MAX_CONFIGURATIONS} configurations; use more labels or fewer clients"
     )]
     Undecided { key: String },
 }
 
 /// Checks a history. All labels must be absent at its start.
-pub fn check(history: &[Operation]) -> Result<(), LinearizabilityError> {
+pub fn check(history: &[ClientOperation]) -> Result<(), LinearizabilityError> {
     let mut labels: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (position, operation) in history.iter().enumerate() {
         labels.entry(operation.op.key()).or_default().push(position);
     }
-    labels.into_iter().try_for_each(|(key, positions)| Search::new(history, &positions).run(key))
+    labels.into_iter().try_for_each(|(key, positions)| LinearizationSearch::new(history, &positions).run(key))
 }
 
 /// An operation in the form that the search needs.
-struct Placed {
+struct TimedStep {
     position: usize,
     invoked: u64,
     /// The maximum for an unknown outcome.
     returned: u64,
-    step: Step,
+    step: ModelStep,
 }
 
-struct Search {
+struct LinearizationSearch {
     /// Operations with a known outcome, in the order of invocation.
-    certain: Vec<Placed>,
+    certain: Vec<TimedStep>,
     /// Operations with an unknown outcome, in the order of invocation.
-    unknown: Vec<Placed>,
+    unknown: Vec<TimedStep>,
     /// For each certain operation, the earliest deadline from it to the end of the list.
     deadlines: Vec<u64>,
     /// The value of each revision that appears in an answer.
     values: BTreeMap<u64, u32>,
-    seen: HashSet<Configuration>,
+    seen: HashSet<SearchConfiguration>,
 }
 
 /// Unknown operations, by their index in the list.
-type Used = BTreeSet<usize>;
+type UsedOperations = BTreeSet<usize>;
 
 /// An order that the search has built so far.
 #[derive(Clone, PartialEq, Eq, Hash, Default)]
-struct Configuration {
+struct SearchConfiguration {
     /// The first certain operation that is not placed yet.
     next: usize,
     /// The placed certain operations behind `next`.
     ahead: BTreeSet<usize>,
     /// The placed unknown operations.
-    used: Used,
-    label: Known,
+    used: UsedOperations,
+    label: LabelModel,
 }
 
-impl Search {
-    fn new(history: &[Operation], positions: &[usize]) -> Self {
+impl LinearizationSearch {
+    fn new(history: &[ClientOperation], positions: &[usize]) -> Self {
         let mut numbers: BTreeMap<String, u32> = BTreeMap::new();
         let mut number = |value: &str| {
             let next = u32::try_from(numbers.len()).unwrap_or(u32::MAX);
             *numbers.entry(value.to_owned()).or_insert(next)
         };
         let operations = positions.iter().filter_map(|position| Some((*position, history.get(*position)?)));
-        let mut all: Vec<Placed> = operations
+        let mut all: Vec<TimedStep> = operations
             .filter_map(|(position, operation)| {
-                let step = Step::of(operation, &mut number)?;
+                let step = ModelStep::of(operation, &mut number)?;
                 let invoked = operation.invoked;
                 let returned = operation.returned.unwrap_or(u64::MAX);
-                Some(Placed { position, invoked, returned, step })
+                Some(TimedStep { position, invoked, returned, step })
             })
             .collect();
         all.sort_by_key(|placed| placed.invoked);
@@ -114,7 +114,7 @@ impl Search {
 
     fn run(mut self, key: &str) -> Result<(), LinearizabilityError> {
         let total = self.certain.len();
-        let mut stack = vec![Configuration::default()];
+        let mut stack = vec![SearchConfiguration::default()];
         let mut best = (0, Vec::new());
         while let Some(now) = stack.pop() {
             let placed = now.next + now.ahead.len();
@@ -143,16 +143,21 @@ impl Search {
                     }
                 }
             }
-            if self.seen.len() > MOST_CONFIGURATIONS {
+            if self.seen.len() > MAX_CONFIGURATIONS {
                 return Err(LinearizabilityError::Undecided { key: key.to_owned() });
             }
         }
-        Err(LinearizabilityError::No { key: key.to_owned(), placed: best.0, total, stuck: best.1 })
+        Err(LinearizabilityError::NotLinearizable {
+            key: key.to_owned(),
+            placed: best.0,
+            total,
+            stuck: best.1,
+        })
     }
 
     /// The certain operations that may come next, ordered by their return. These are the ones that were invoked before any other remaining
     /// operation returned.
-    fn candidates(&self, now: &Configuration) -> Vec<usize> {
+    fn candidates(&self, now: &SearchConfiguration) -> Vec<usize> {
         let mut candidates = Vec::new();
         let mut first_return = u64::MAX;
         for (index, operation) in self.certain.iter().enumerate().skip(now.next) {
@@ -168,12 +173,12 @@ impl Search {
         candidates.into_iter().map(|(_, index)| index).collect()
     }
 
-    fn is_idle(&self, index: usize, label: Known) -> bool {
+    fn is_idle(&self, index: usize, label: LabelModel) -> bool {
         self.certain.get(index).is_some_and(|operation| label.after(operation.step) == Some(label))
     }
 
     /// Whether placing this operation raises the revision above what another remaining operation needs.
-    fn is_too_late(&self, now: &Configuration, placed: usize, label: Known) -> bool {
+    fn is_too_late(&self, now: &SearchConfiguration, placed: usize, label: LabelModel) -> bool {
         let floor = label.floor();
         let beyond = now.ahead.last().map_or(now.next, |last| last + 1).max(placed + 1);
         if self.deadlines.get(beyond).is_some_and(|deadline| floor > *deadline) {
@@ -187,17 +192,17 @@ impl Search {
     /// must have been invoked before any remaining certain operation returned.
     fn place(
         &self,
-        step: Step,
-        label: Known,
-        used: &Used,
+        step: ModelStep,
+        label: LabelModel,
+        used: &UsedOperations,
         also_used: &[usize],
         first_return: u64,
-    ) -> Vec<(Known, Vec<usize>)> {
+    ) -> Vec<(LabelModel, Vec<usize>)> {
         if let Some(after) = label.after(step) {
             return vec![(after, also_used.to_vec())];
         }
         let mut ways = Vec::new();
-        let mut equals: Vec<Step> = Vec::new();
+        let mut equals: Vec<ModelStep> = Vec::new();
         for (at, unknown) in self.unknown.iter().enumerate() {
             if unknown.invoked > first_return {
                 break;
@@ -219,8 +224,8 @@ impl Search {
     }
 }
 
-impl Configuration {
-    fn with(&self, index: usize, used: &[usize], label: Known) -> Self {
+impl SearchConfiguration {
+    fn with(&self, index: usize, used: &[usize], label: LabelModel) -> Self {
         let mut next = Self { label, ..self.clone() };
         next.used.extend(used);
         next.ahead.insert(index);

@@ -1,10 +1,12 @@
 //! `simulate`: runs seeds, and prints each broken invariant with the command that repeats it.
 
 use clap::{Parser, Subcommand};
-use passquorum_simulation::invariant::Broken;
-use passquorum_simulation::plan::Plan;
-use passquorum_simulation::runner::{self, Cases, Line, Order};
-use passquorum_simulation::{determinism, domain_run, history, judge, people, plant, saved, story, world};
+use passquorum_simulation::invariant::InvariantError;
+use passquorum_simulation::runner::{self, RunnerOptions, SeedCases, SeedResult};
+use passquorum_simulation::scenario::Scenario;
+use passquorum_simulation::{
+    determinism, domain_run, history, history_checker, injected_bug, saved_seeds, simulator, timeline, users,
+};
 use std::fs::File;
 use std::io::{BufReader, Write as _};
 use std::ops::Range;
@@ -16,9 +18,9 @@ use std::time::Duration;
 /// caught also exits with 1.
 #[derive(Parser)]
 #[command(version, args_conflicts_with_subcommands = true)]
-struct Arguments {
+struct SimulateArgs {
     #[command(subcommand)]
-    verb: Option<Verb>,
+    verb: Option<SimulateCommand>,
     /// Run one seed.
     #[arg(long, conflicts_with = "seeds")]
     seed: Option<u64>,
@@ -32,8 +34,8 @@ struct Arguments {
     #[arg(long, conflicts_with_all = ["seed", "seeds", "minutes", "plant", "unmixed", "domain"])]
     saved: bool,
     /// Plant a bug, which the run has to catch.
-    #[arg(long, value_parser = plant::Plant::parse)]
-    plant: Option<plant::Plant>,
+    #[arg(long, value_parser = injected_bug::InjectedBug::parse)]
+    plant: Option<injected_bug::InjectedBug>,
     /// Turn no fault or workload off, as when the older saved seeds found their bugs.
     #[arg(long)]
     unmixed: bool,
@@ -57,10 +59,10 @@ struct Arguments {
     domain: Option<u32>,
 }
 
-impl Arguments {
-    fn plan(&self, seed: u64) -> Plan {
-        let plan = if self.unmixed { Plan::unmixed(seed) } else { Plan::of(seed) };
-        Plan { plant: self.plant, ..plan }
+impl SimulateArgs {
+    fn plan(&self, seed: u64) -> Scenario {
+        let plan = if self.unmixed { Scenario::unmixed(seed) } else { Scenario::of(seed) };
+        Scenario { plant: self.plant, ..plan }
     }
 
     /// The arguments that decide on a run, beside its seed.
@@ -71,7 +73,7 @@ impl Arguments {
 }
 
 #[derive(Subcommand)]
-enum Verb {
+enum SimulateCommand {
     /// Judge a history of label operations with one JSON object in each line. Exits with 0 if it is linearizable, with 1 if it is not,
     /// and with 2 if there is no verdict.
     Check {
@@ -88,8 +90,8 @@ fn parse_range(text: &str) -> Result<Range<u64>, String> {
 }
 
 fn main() -> ExitCode {
-    let arguments = Arguments::parse();
-    if let Some(Verb::Check { file }) = &arguments.verb {
+    let arguments = SimulateArgs::parse();
+    if let Some(SimulateCommand::Check { file }) = &arguments.verb {
         return check(file);
     }
     if let Some(commands) = arguments.domain {
@@ -97,26 +99,26 @@ fn main() -> ExitCode {
         return domain(arguments.seeds.clone().unwrap_or(seed..seed + 1), commands, arguments.json);
     }
     if arguments.saved {
-        return match saved::cases() {
-            Ok(cases) => many(Cases::Listed(cases), None, &arguments),
+        return match saved_seeds::cases() {
+            Ok(cases) => many(SeedCases::List(cases), None, &arguments),
             Err(error) => unable(&error),
         };
     }
     match (arguments.seed, arguments.minutes, &arguments.seeds) {
         (Some(seed), ..) => one(seed, &arguments),
         (None, None, None) => one(0, &arguments),
-        (None, None, Some(seeds)) => many(Cases::Range(seeds.clone()), None, &arguments),
+        (None, None, Some(seeds)) => many(SeedCases::Range(seeds.clone()), None, &arguments),
         (None, Some(minutes), seeds) => {
             let first = seeds.as_ref().map_or(0, |seeds| seeds.start);
-            let seeds = Cases::Range(first..u64::MAX);
+            let seeds = SeedCases::Range(first..u64::MAX);
             many(seeds, Some(Duration::from_secs(minutes * 60)), &arguments)
         }
     }
 }
 
-fn one(seed: u64, arguments: &Arguments) -> ExitCode {
+fn one(seed: u64, arguments: &SimulateArgs) -> ExitCode {
     let plan = arguments.plan(seed);
-    let run = determinism::with_seed(seed, move || world::run(&plan, people::guests(&plan)));
+    let run = determinism::with_seed(seed, move || simulator::run(&plan, users::guests(&plan)));
     let mut out = std::io::stdout();
     let Ok(report) = run else {
         let _ = writeln!(out, "seed {seed}: the simulation itself panicked");
@@ -127,9 +129,9 @@ fn one(seed: u64, arguments: &Arguments) -> ExitCode {
             let _ = writeln!(out, "{:>12} {}", event.at, event.what);
         }
     }
-    let line = Line {
+    let line = SeedResult {
         seed,
-        broken: report.broken.as_ref().map(Line::of),
+        broken: report.broken.as_ref().map(SeedResult::of),
         trace: report.trace.clone(),
         simulated_ms: u64::try_from(report.simulated.as_millis()).unwrap_or(u64::MAX),
         operations: report.history.len(),
@@ -143,7 +145,7 @@ fn one(seed: u64, arguments: &Arguments) -> ExitCode {
         let trace = &line.trace;
         let _ =
             writeln!(out, "seed {seed}: {seconds} simulated seconds, {operations} operations, trace {trace}");
-        if let Some(Broken { invariant, what, .. }) = &report.broken {
+        if let Some(InvariantError { invariant, what, .. }) = &report.broken {
             let _ = writeln!(out, "seed {seed}: {invariant}: {what}");
             if let Some(story) = &line.story {
                 let _ = writeln!(out, "the story: {}", story.display());
@@ -154,7 +156,7 @@ fn one(seed: u64, arguments: &Arguments) -> ExitCode {
 }
 
 /// Writes the history of a failed seed as a page, and its operations as a file for `check`.
-fn write_story(seed: u64, report: &world::RunReport, arguments: &Arguments) -> Option<PathBuf> {
+fn write_story(seed: u64, report: &simulator::RunReport, arguments: &SimulateArgs) -> Option<PathBuf> {
     let variant: String = arguments.variant().iter().flat_map(|word| [" ", word]).collect();
     let name = format!("seed-{seed}{}", variant.replace(" --plant ", "-").replace(" --", "-"));
     let path = arguments.out.join(format!("{name}.html"));
@@ -163,17 +165,17 @@ fn write_story(seed: u64, report: &world::RunReport, arguments: &Arguments) -> O
     std::fs::write(arguments.out.join(format!("{name}.jsonl")), operations).ok()?;
     std::fs::write(
         &path,
-        story::page(&arguments.plan(seed), report, &format!("simulate --seed {seed}{variant}")),
+        timeline::page(&arguments.plan(seed), report, &format!("simulate --seed {seed}{variant}")),
     )
     .ok()?;
     Some(path)
 }
 
-fn many(cases: Cases, time: Option<Duration>, arguments: &Arguments) -> ExitCode {
+fn many(cases: SeedCases, time: Option<Duration>, arguments: &SimulateArgs) -> ExitCode {
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let mut passed_on = vec!["--out".to_owned(), arguments.out.display().to_string()];
     passed_on.extend(arguments.variant().into_iter().map(str::to_owned));
-    let order = Order {
+    let order = RunnerOptions {
         cases,
         time,
         jobs: arguments.jobs.unwrap_or(cores),
@@ -196,12 +198,12 @@ fn domain(seeds: Range<u64>, commands: u32, json: bool) -> ExitCode {
     let mut out = std::io::stdout();
     let total = seeds.end - seeds.start;
     for seed in seeds {
-        let broken = domain_run::world::run(seed, commands).err();
+        let broken = domain_run::simulator::run(seed, commands).err();
         if json {
             let _ = writeln!(
                 out,
                 "{}",
-                serde_json::to_string(&Line::of_domain(seed, broken.as_ref())).unwrap_or_default()
+                serde_json::to_string(&SeedResult::of_domain(seed, broken.as_ref())).unwrap_or_default()
             );
         } else if let Some(broken) = &broken {
             let again = format!("simulate --seed {seed} --domain {commands}");
@@ -226,8 +228,8 @@ fn check(path: &Path) -> ExitCode {
             return ExitCode::from(2);
         }
     };
-    match judge::judge_file(BufReader::new(file)) {
-        Ok(judge::Accepted { operations, unknown }) => {
+    match history_checker::judge_file(BufReader::new(file)) {
+        Ok(history_checker::HistoryCheckStats { operations, unknown }) => {
             let _ = writeln!(out, "linearizable: {operations} operations, {unknown} of unknown outcome");
             ExitCode::SUCCESS
         }

@@ -2,15 +2,15 @@
 //! then, so that there is something to mirror.
 
 use crate::container::{MirrorController, SimulatedContainer};
-use crate::stage::node::{Guest, Ports};
+use crate::context::node::{SimPorts, Workload};
 use async_trait::async_trait;
 use futures::future::BoxFuture;
-use passquorum_ad_sync::mirror::{Containers, Mirror, MirrorStatus, Timing};
+use passquorum_ad_sync::mirror::{ContainerProvider, MirrorStatus, MirrorTask, MirrorTiming};
 use passquorum_domain::config::{ConfigChange, GeneralSettings};
 use passquorum_domain::ports::{
-    Consensus as _, Container, ContainerError, LeaderRead, LeaderReads, ReadError, fresh_uuid,
+    Consensus as _, ContainerError, LeaderRead, LeaderReads, ReadError, StorageContainer, fresh_uuid,
 };
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::types::ids::RequestId;
@@ -20,34 +20,34 @@ use tokio::sync::watch;
 use tokio::time::sleep;
 
 /// Short intervals, so that much happens in a run.
-const TIMING: Timing = Timing {
+const MIRROR_TIMING: MirrorTiming = MirrorTiming {
     retry_min: Duration::from_millis(100),
     retry_max: Duration::from_secs(2),
     poll: Duration::from_secs(2),
     recheck: Duration::from_secs(5),
 };
 
-pub struct Mirrors {
+pub struct MirrorWorkload {
     /// The domain controller, which all nodes share.
     pub controller: Arc<MirrorController>,
 }
 
-struct OneContainer(Arc<dyn Container>);
+struct SingleContainer(Arc<dyn StorageContainer>);
 
-impl Containers for OneContainer {
-    fn container(&self, _: &State) -> Result<Option<Arc<dyn Container>>, ContainerError> {
+impl ContainerProvider for SingleContainer {
+    fn container(&self, _: &RealmState) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
         Ok(Some(Arc::clone(&self.0)))
     }
 }
 
 /// Passes the leader's reads on and records their results.
-struct NotedReads {
-    ports: Ports,
+struct ReadRecorder {
+    ports: SimPorts,
     controller: Arc<MirrorController>,
 }
 
 #[async_trait]
-impl LeaderReads for NotedReads {
+impl LeaderReads for ReadRecorder {
     async fn read_as_leader(&self) -> Result<LeaderRead, ReadError> {
         let read = self.ports.cluster.read_as_leader().await?;
         self.controller.observe(self.ports.node, read.index, &read.state);
@@ -55,8 +55,8 @@ impl LeaderReads for NotedReads {
     }
 }
 
-impl Guest for Mirrors {
-    fn run(&self, ports: Ports) -> BoxFuture<'static, ()> {
+impl Workload for MirrorWorkload {
+    fn run(&self, ports: SimPorts) -> BoxFuture<'static, ()> {
         let controller = Arc::clone(&self.controller);
         Box::pin(async move {
             let mirror = mirror(&ports, &controller);
@@ -65,15 +65,15 @@ impl Guest for Mirrors {
     }
 }
 
-fn mirror(ports: &Ports, controller: &Arc<MirrorController>) -> Mirror {
+fn mirror(ports: &SimPorts, controller: &Arc<MirrorController>) -> MirrorTask {
     let container = SimulatedContainer { node: ports.node, controller: Arc::clone(controller) };
-    Mirror {
+    MirrorTask {
         node: ports.node,
         leadership: ports.cluster.leadership(),
         states: ports.cluster.states(),
-        reads: Arc::new(NotedReads { ports: ports.clone(), controller: Arc::clone(controller) }),
-        containers: Arc::new(OneContainer(Arc::new(container))),
-        timing: TIMING,
+        reads: Arc::new(ReadRecorder { ports: ports.clone(), controller: Arc::clone(controller) }),
+        containers: Arc::new(SingleContainer(Arc::new(container))),
+        timing: MIRROR_TIMING,
         clock: Arc::clone(&ports.clock),
         status: watch::Sender::new(MirrorStatus::Waiting),
         points: watch::Sender::new(MirrorStatus::Waiting),
@@ -81,7 +81,7 @@ fn mirror(ports: &Ports, controller: &Arc<MirrorController>) -> Mirror {
 }
 
 /// Records the states that this node applies. The mirrored documents are checked against them.
-async fn observe(ports: &Ports, controller: &MirrorController) {
+async fn observe(ports: &SimPorts, controller: &MirrorController) {
     let mut states = ports.cluster.states();
     let mut leadership = ports.cluster.leadership();
     loop {
@@ -103,7 +103,7 @@ async fn observe(ports: &Ports, controller: &MirrorController) {
     }
 }
 
-async fn administer(ports: &Ports, controller: &MirrorController) {
+async fn administer(ports: &SimPorts, controller: &MirrorController) {
     let mut draw = [0; 2];
     while !controller.is_calm() {
         ports.entropy.fill(&mut draw);

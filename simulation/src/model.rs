@@ -4,11 +4,13 @@
 //! All labels of the realm share their revisions, so the next revision of a label is only known to be higher. After a write with an unknown
 //! outcome the revision is unknown until an answer shows it.
 
-use crate::history::{Answer, Condition, Deleted, Op, Operation, Present, PutOutcome};
+use crate::history::{
+    ClientOperation, CurrentRevision, DeleteOutcome, LabelOp, OpResponse, PutOutcome, WriteCondition,
+};
 
 /// The known state of one label.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub struct Known {
+pub struct LabelModel {
     /// The number of its value. None if the label is absent.
     value: Option<u32>,
     /// Its revision, if an answer has shown it.
@@ -19,51 +21,52 @@ pub struct Known {
 
 /// One operation on one label, with numbers for its values.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Step {
-    what: What,
-    answer: Option<Reply>,
+pub struct ModelStep {
+    what: ModelOp,
+    answer: Option<ModelResponse>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum What {
-    Put(u32, Condition),
+enum ModelOp {
+    Put(u32, WriteCondition),
     Get,
-    Delete(Condition),
+    Delete(WriteCondition),
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Reply {
+enum ModelResponse {
     /// A put wrote this revision.
     Wrote(u64),
     Deleted,
     Found(u32, u64),
     Missing,
-    Refused(Present),
+    Refused(CurrentRevision),
 }
 
-impl Step {
+impl ModelStep {
     /// Converts an operation. Returns none if it certainly did nothing. `number` gives equal values the same number.
-    pub fn of(operation: &Operation, number: &mut impl FnMut(&str) -> u32) -> Option<Self> {
+    pub fn of(operation: &ClientOperation, number: &mut impl FnMut(&str) -> u32) -> Option<Self> {
         let what = match &operation.op {
-            Op::Put { value, condition, .. } => What::Put(number(value), *condition),
-            Op::Get { .. } => What::Get,
-            Op::Delete { condition, .. } => What::Delete(*condition),
+            LabelOp::Put { value, condition, .. } => ModelOp::Put(number(value), *condition),
+            LabelOp::Get { .. } => ModelOp::Get,
+            LabelOp::Delete { condition, .. } => ModelOp::Delete(*condition),
         };
         let answer = match &operation.result {
             None => None,
-            Some(Answer::NothingDone) => return None,
-            Some(Answer::Put(PutOutcome::Ok { revision })) => Some(Reply::Wrote(*revision)),
-            Some(Answer::Delete(Deleted::Ok(()))) => Some(Reply::Deleted),
-            Some(Answer::Put(PutOutcome::Refused(present)) | Answer::Delete(Deleted::Refused(present))) => {
-                Some(Reply::Refused(*present))
+            Some(OpResponse::NothingDone) => return None,
+            Some(OpResponse::Put(PutOutcome::Ok { revision })) => Some(ModelResponse::Wrote(*revision)),
+            Some(OpResponse::Delete(DeleteOutcome::Ok(()))) => Some(ModelResponse::Deleted),
+            Some(
+                OpResponse::Put(PutOutcome::Refused(present))
+                | OpResponse::Delete(DeleteOutcome::Refused(present)),
+            ) => Some(ModelResponse::Refused(*present)),
+            Some(OpResponse::Get { value: Some(value), revision: Some(revision) }) => {
+                Some(ModelResponse::Found(number(value), *revision))
             }
-            Some(Answer::Get { value: Some(value), revision: Some(revision) }) => {
-                Some(Reply::Found(number(value), *revision))
-            }
-            Some(Answer::Get { .. }) => Some(Reply::Missing),
+            Some(OpResponse::Get { .. }) => Some(ModelResponse::Missing),
         };
         // A read without an answer has no effect.
-        (what != What::Get || answer.is_some()).then_some(Self { what, answer })
+        (what != ModelOp::Get || answer.is_some()).then_some(Self { what, answer })
     }
 
     /// Whether the outcome is unknown.
@@ -72,16 +75,19 @@ impl Step {
         self.answer.is_none()
     }
 
-    /// The highest [`Known::floor`] at which this step is still possible.
+    /// The highest [`LabelModel::floor`] at which this step is still possible.
     #[must_use]
     pub fn deadline(self) -> u64 {
         match (self.what, self.answer) {
-            (_, Some(Reply::Wrote(revision))) => revision.saturating_sub(1),
+            (_, Some(ModelResponse::Wrote(revision))) => revision.saturating_sub(1),
             (
                 _,
-                Some(Reply::Found(_, revision) | Reply::Refused(Present { revision: Some(Some(revision)) })),
+                Some(
+                    ModelResponse::Found(_, revision)
+                    | ModelResponse::Refused(CurrentRevision { revision: Some(Some(revision)) }),
+                ),
             )
-            | (What::Delete(Condition::Revision(revision)), Some(Reply::Deleted)) => revision,
+            | (ModelOp::Delete(WriteCondition::Revision(revision)), Some(ModelResponse::Deleted)) => revision,
             _ => u64::MAX,
         }
     }
@@ -90,10 +96,11 @@ impl Step {
     #[must_use]
     pub fn needs(self) -> Option<u64> {
         match (self.what, self.answer) {
-            (_, Some(Reply::Refused(Present { revision: Some(told) }))) => told,
-            (_, Some(Reply::Refused(_))) => None,
+            (_, Some(ModelResponse::Refused(CurrentRevision { revision: Some(told) }))) => told,
+            (_, Some(ModelResponse::Refused(_))) => None,
             (
-                What::Put(_, Condition::Revision(revision)) | What::Delete(Condition::Revision(revision)),
+                ModelOp::Put(_, WriteCondition::Revision(revision))
+                | ModelOp::Delete(WriteCondition::Revision(revision)),
                 _,
             ) => Some(revision),
             _ => None,
@@ -104,8 +111,8 @@ impl Step {
     #[must_use]
     pub fn writes(self) -> Option<u32> {
         match self.what {
-            What::Put(value, _) => Some(value),
-            What::Get | What::Delete(_) => None,
+            ModelOp::Put(value, _) => Some(value),
+            ModelOp::Get | ModelOp::Delete(_) => None,
         }
     }
 
@@ -113,8 +120,8 @@ impl Step {
     #[must_use]
     pub fn tells(self) -> Option<(u64, u32)> {
         match (self.what, self.answer) {
-            (What::Put(value, _), Some(Reply::Wrote(revision)))
-            | (_, Some(Reply::Found(value, revision))) => Some((revision, value)),
+            (ModelOp::Put(value, _), Some(ModelResponse::Wrote(revision)))
+            | (_, Some(ModelResponse::Found(value, revision))) => Some((revision, value)),
             _ => None,
         }
     }
@@ -122,11 +129,11 @@ impl Step {
     /// Whether the next step can be possible directly after this one, whose outcome is unknown.
     #[must_use]
     pub fn makes_possible(self, next: Self) -> bool {
-        Known { value: self.writes(), revision: None, floor: 0 }.after(next).is_some()
+        LabelModel { value: self.writes(), revision: None, floor: 0 }.after(next).is_some()
     }
 }
 
-impl Known {
+impl LabelModel {
     /// The lowest possible present revision.
     #[must_use]
     pub fn floor(self) -> u64 {
@@ -135,22 +142,25 @@ impl Known {
 
     /// The state after a step. Returns none if its answer is impossible in this state. A step with an unknown outcome counts as done.
     #[must_use]
-    pub fn after(self, step: Step) -> Option<Self> {
+    pub fn after(self, step: ModelStep) -> Option<Self> {
         match (step.what, step.answer) {
-            (What::Get, None) => Some(self),
-            (What::Get, Some(Reply::Found(value, revision))) => {
+            (ModelOp::Get, None) => Some(self),
+            (ModelOp::Get, Some(ModelResponse::Found(value, revision))) => {
                 (self.value == Some(value)).then(|| self.told(Some(revision))).flatten()
             }
-            (What::Get, Some(Reply::Missing)) => self.told(None),
-            (What::Put(_, condition) | What::Delete(condition), Some(Reply::Refused(present))) => {
+            (ModelOp::Get, Some(ModelResponse::Missing)) => self.told(None),
+            (
+                ModelOp::Put(_, condition) | ModelOp::Delete(condition),
+                Some(ModelResponse::Refused(present)),
+            ) => {
                 let now = match present.revision {
                     Some(told) => self.told(told)?,
                     None => self,
                 };
-                let deletes_nothing = matches!(step.what, What::Delete(_)) && now.value.is_none();
+                let deletes_nothing = matches!(step.what, ModelOp::Delete(_)) && now.value.is_none();
                 (deletes_nothing || now.may_fail(condition)).then_some(now)
             }
-            (What::Put(value, condition), Some(Reply::Wrote(revision))) => {
+            (ModelOp::Put(value, condition), Some(ModelResponse::Wrote(revision))) => {
                 let above = self.meeting(condition)?.above();
                 (revision >= above).then_some(Self {
                     value: Some(value),
@@ -158,10 +168,10 @@ impl Known {
                     floor: revision,
                 })
             }
-            (What::Put(value, condition), None) => {
+            (ModelOp::Put(value, condition), None) => {
                 Some(Self { value: Some(value), revision: None, floor: self.meeting(condition)?.above() })
             }
-            (What::Delete(condition), Some(Reply::Deleted) | None) => {
+            (ModelOp::Delete(condition), Some(ModelResponse::Deleted) | None) => {
                 let there = self.meeting(condition)?;
                 there.value?;
                 Some(Self { value: None, revision: None, floor: there.above() })
@@ -188,21 +198,21 @@ impl Known {
     }
 
     /// Adds what a fulfilled condition says about the label. Returns none if the condition cannot have been fulfilled.
-    fn meeting(self, condition: Condition) -> Option<Self> {
+    fn meeting(self, condition: WriteCondition) -> Option<Self> {
         match condition {
-            Condition::Always => Some(self),
-            Condition::Absent => self.value.is_none().then_some(self),
-            Condition::Revision(revision) => self.told(Some(revision)),
+            WriteCondition::Always => Some(self),
+            WriteCondition::Absent => self.value.is_none().then_some(self),
+            WriteCondition::Revision(revision) => self.told(Some(revision)),
         }
     }
 
     /// Whether a condition can fail. The model does not remember that an unknown revision differs from the one in a failed condition.
     /// It only accepts more histories because of that.
-    fn may_fail(self, condition: Condition) -> bool {
+    fn may_fail(self, condition: WriteCondition) -> bool {
         match condition {
-            Condition::Always => false,
-            Condition::Absent => self.value.is_some(),
-            Condition::Revision(revision) => self.value.is_none() || self.revision != Some(revision),
+            WriteCondition::Always => false,
+            WriteCondition::Absent => self.value.is_some(),
+            WriteCondition::Revision(revision) => self.value.is_none() || self.revision != Some(revision),
         }
     }
 }

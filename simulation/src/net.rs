@@ -1,7 +1,7 @@
 //! Implements the peer transport's network port on the simulated network.
 
 use async_trait::async_trait;
-use passquorum_raft::net::{BoxStream, Listener, Net};
+use passquorum_raft::net::{BoxStream, Net, NetListener};
 use std::io;
 use std::net::{IpAddr, SocketAddr};
 use turmoil::net::{TcpListener, TcpStream};
@@ -15,7 +15,7 @@ impl Net for SimulatedNet {
         Ok(Box::new(TcpStream::connect(address).await?))
     }
 
-    async fn listen(&self, address: &str) -> io::Result<Box<dyn Listener>> {
+    async fn listen(&self, address: &str) -> io::Result<Box<dyn NetListener>> {
         Ok(Box::new(SimulatedListener(TcpListener::bind(address).await?)))
     }
 }
@@ -23,7 +23,7 @@ impl Net for SimulatedNet {
 struct SimulatedListener(TcpListener);
 
 #[async_trait]
-impl Listener for SimulatedListener {
+impl NetListener for SimulatedListener {
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)> {
         let (stream, peer) = self.0.accept().await?;
         Ok((Box::new(stream), peer.ip()))

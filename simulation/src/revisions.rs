@@ -1,25 +1,25 @@
 //! Checks the revisions over all labels: each revision belongs to one write, and a write gets a higher revision than any that a client
 //! knew before the write started. The search for a linear order looks at single labels and cannot check this.
 
-use crate::history::{Answer, Deleted, Op, Operation, Present, PutOutcome};
+use crate::history::{ClientOperation, CurrentRevision, DeleteOutcome, LabelOp, OpResponse, PutOutcome};
 use std::collections::BTreeMap;
 
 /// An impossible revision.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("revision {revision}: {what}")]
-pub struct Impossible {
+pub struct RevisionOrderError {
     pub revision: u64,
     pub what: String,
     /// The operations that prove it, as positions in the history.
     pub shown_by: Vec<usize>,
 }
 
-pub fn check(history: &[Operation]) -> Result<(), Impossible> {
+pub fn check(history: &[ClientOperation]) -> Result<(), RevisionOrderError> {
     one_label_each(history)?;
     grow_in_time(history)
 }
 
-fn one_label_each(history: &[Operation]) -> Result<(), Impossible> {
+fn one_label_each(history: &[ClientOperation]) -> Result<(), RevisionOrderError> {
     let mut written: BTreeMap<u64, (usize, &str, Option<&str>)> = BTreeMap::new();
     for (position, operation) in history.iter().enumerate() {
         let Some(revision) = told(operation) else { continue };
@@ -29,21 +29,21 @@ fn one_label_each(history: &[Operation]) -> Result<(), Impossible> {
         let same_value = its_value.is_none() || value.is_none() || *its_value == value;
         if *its_key != key || !same_value {
             let what = format!("given to {its_key:?} with {its_value:?} and to {key:?} with {value:?}");
-            return Err(Impossible { revision, what, shown_by: vec![*first, position] });
+            return Err(RevisionOrderError { revision, what, shown_by: vec![*first, position] });
         }
         *its_value = its_value.or(value);
     }
     Ok(())
 }
 
-fn grow_in_time(history: &[Operation]) -> Result<(), Impossible> {
+fn grow_in_time(history: &[ClientOperation]) -> Result<(), RevisionOrderError> {
     let mut answers: Vec<(u64, u64, usize)> = Vec::new();
     let mut writes: Vec<(u64, u64, usize)> = Vec::new();
     for (position, operation) in history.iter().enumerate() {
         if let (Some(returned), Some(revision)) = (operation.returned, told(operation)) {
             answers.push((returned, revision, position));
         }
-        if let Some(Answer::Put(PutOutcome::Ok { revision })) = operation.result {
+        if let Some(OpResponse::Put(PutOutcome::Ok { revision })) = operation.result {
             writes.push((operation.invoked, revision, position));
         }
     }
@@ -57,28 +57,28 @@ fn grow_in_time(history: &[Operation]) -> Result<(), Impossible> {
         }
         if let Some((told, by)) = highest.filter(|(told, _)| *told >= revision) {
             let what = format!("written after a client knew revision {told}");
-            return Err(Impossible { revision, what, shown_by: vec![by, position] });
+            return Err(RevisionOrderError { revision, what, shown_by: vec![by, position] });
         }
     }
     Ok(())
 }
 
 /// The revision in an answer.
-fn told(operation: &Operation) -> Option<u64> {
+fn told(operation: &ClientOperation) -> Option<u64> {
     match operation.result.as_ref()? {
-        Answer::Put(PutOutcome::Ok { revision }) => Some(*revision),
-        Answer::Put(PutOutcome::Refused(Present { revision }))
-        | Answer::Delete(Deleted::Refused(Present { revision })) => revision.flatten(),
-        Answer::Get { revision, .. } => *revision,
-        Answer::Delete(Deleted::Ok(())) | Answer::NothingDone => None,
+        OpResponse::Put(PutOutcome::Ok { revision }) => Some(*revision),
+        OpResponse::Put(PutOutcome::Refused(CurrentRevision { revision }))
+        | OpResponse::Delete(DeleteOutcome::Refused(CurrentRevision { revision })) => revision.flatten(),
+        OpResponse::Get { revision, .. } => *revision,
+        OpResponse::Delete(DeleteOutcome::Ok(())) | OpResponse::NothingDone => None,
     }
 }
 
 /// The value of the revision in an answer, if it is known.
-fn value(operation: &Operation) -> Option<&str> {
+fn value(operation: &ClientOperation) -> Option<&str> {
     match (&operation.op, operation.result.as_ref()?) {
-        (Op::Put { value, .. }, Answer::Put(PutOutcome::Ok { .. })) => Some(value),
-        (_, Answer::Get { value, .. }) => value.as_deref(),
+        (LabelOp::Put { value, .. }, OpResponse::Put(PutOutcome::Ok { .. })) => Some(value),
+        (_, OpResponse::Get { value, .. }) => value.as_deref(),
         _ => None,
     }
 }

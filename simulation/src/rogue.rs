@@ -2,19 +2,21 @@
 //! the node's own interface. None of these requests may have an effect.
 
 use crate::clients;
+use crate::context::node::SimulatedNode;
+use crate::context::{SimContext, SimPhase};
 use crate::invariant::learners_refused;
-use crate::stage::node::SimulatedNode;
-use crate::stage::{Act, Stage};
-use crate::trace::What;
-use passquorum_domain::ports::{Clock as _, Membership as _, MembershipError, ProposeError, Removal};
+use crate::trace::TraceEventKind;
+use passquorum_domain::ports::{
+    Clock as _, MembershipAdmin as _, MembershipError, ProposeError, RemovalMode,
+};
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::label::LabelCondition;
 use passquorum_domain::state::token::JoinToken;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{JoinTokenId, KeyedHash, NodeId, RequestId};
 use passquorum_domain::types::time::Timestamp;
-use passquorum_raft::rogue::{Demand, Reply};
+use passquorum_raft::rogue::{RogueRequest, RogueResponse};
 use rand::Rng as _;
 use rand::rngs::SmallRng;
 use rand::seq::SliceRandom as _;
@@ -23,19 +25,22 @@ use std::time::Duration;
 use tokio::time::{sleep, timeout};
 
 /// The average time between two forbidden requests.
-const PAUSE: Duration = Duration::from_millis(700);
+const MEAN_REQUEST_INTERVAL: Duration = Duration::from_millis(700);
 /// How long the attacker waits for an answer.
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(20);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(20);
 /// The id of a node that does not exist.
 const UNKNOWN_NODE: NodeId = NodeId(999);
 
 /// Runs until the faults end.
-pub async fn work(stage: Arc<Stage>) {
+pub async fn work(stage: Arc<SimContext>) {
     let mut rng = stage.generator();
-    while stage.act() == Act::Faults {
-        sleep(PAUSE.mul_f64(rng.gen_range(0.2..1.8))).await;
-        let (voters, learners): (Vec<_>, Vec<_>) =
-            stage.nodes().into_iter().filter(|node| node.is_up()).partition(|node| node.role == Role::Voter);
+    while stage.act() == SimPhase::Faults {
+        sleep(MEAN_REQUEST_INTERVAL.mul_f64(rng.gen_range(0.2..1.8))).await;
+        let (voters, learners): (Vec<_>, Vec<_>) = stage
+            .nodes()
+            .into_iter()
+            .filter(|node| node.is_up())
+            .partition(|node| node.role == NodeRole::Voter);
         let (Some(rogue), Some(asked)) = (learners.choose(&mut rng), voters.choose(&mut rng)) else {
             continue;
         };
@@ -46,10 +51,14 @@ pub async fn work(stage: Arc<Stage>) {
             let what = name(&demand);
             let of = asked.id;
             let asking = rogue.ask(move |ports| async move { ports.cluster.demand(of, demand).await });
-            (what, timeout(ANSWER_TIMEOUT, asking).await.ok().and_then(Result::ok))
+            (what, timeout(RESPONSE_TIMEOUT, asking).await.ok().and_then(Result::ok))
         };
-        let reply = reply.unwrap_or(Reply::Silence);
-        stage.surroundings.trace.record(What::Demanded(rogue.id, asked.id, format!("{what}: {reply:?}")));
+        let reply = reply.unwrap_or(RogueResponse::NoResponse);
+        stage.surroundings.trace.record(TraceEventKind::RogueRequest(
+            rogue.id,
+            asked.id,
+            format!("{what}: {reply:?}"),
+        ));
         if let Err(broken) = learners_refused::check(rogue.id, rogue.role, &what, &reply) {
             stage.surroundings.watch.breaks(broken);
         }
@@ -61,53 +70,53 @@ async fn at_its_own_door(
     rogue: &SimulatedNode,
     other: NodeId,
     rng: &mut SmallRng,
-) -> (String, Option<Reply>) {
+) -> (String, Option<RogueResponse>) {
     let own = rogue.id;
     let removes = rng.r#gen();
     let actor = learners_refused::actor(own);
     let asking = rogue.ask(move |ports| async move {
         let done = if removes {
-            ports.cluster.remove(other, Removal::Forced, actor).await
+            ports.cluster.remove(other, RemovalMode::Forced, actor).await
         } else {
             ports.cluster.promote(own, actor).await
         };
         match done {
-            Err(MembershipError::Propose(ProposeError::Forbidden { .. })) => Reply::Refused,
-            Err(MembershipError::Propose(_)) => Reply::Silence,
-            done => Reply::Served(format!("{done:?}")),
+            Err(MembershipError::Propose(ProposeError::Forbidden { .. })) => RogueResponse::Refused,
+            Err(MembershipError::Propose(_)) => RogueResponse::NoResponse,
+            done => RogueResponse::Served(format!("{done:?}")),
         }
     });
     let what = if removes { "remove, at its own door" } else { "promote, at its own door" };
-    (what.to_owned(), timeout(ANSWER_TIMEOUT, asking).await.ok().and_then(Result::ok))
+    (what.to_owned(), timeout(RESPONSE_TIMEOUT, asking).await.ok().and_then(Result::ok))
 }
 
-fn draw(rogue: &SimulatedNode, other: NodeId, rng: &mut SmallRng) -> Demand {
+fn draw(rogue: &SimulatedNode, other: NodeId, rng: &mut SmallRng) -> RogueRequest {
     match rng.gen_range(0..14) {
-        0 | 1 => Demand::Vote,
-        2 => Demand::Follow,
-        3 => Demand::Snapshot,
-        4 => Demand::PreVote,
-        5 => Demand::Elect,
-        6 => Demand::Leave,
-        7 => Demand::Join(UNKNOWN_NODE, SimulatedNode::address_of(&rogue.host)),
-        8 => Demand::Promote(rogue.id),
-        9 => Demand::Remove(other),
-        10 => Demand::Lead(rogue.id),
-        _ => Demand::Propose(Box::new(forbidden(rogue, other, rng))),
+        0 | 1 => RogueRequest::Vote,
+        2 => RogueRequest::Follow,
+        3 => RogueRequest::Snapshot,
+        4 => RogueRequest::PreVote,
+        5 => RogueRequest::Elect,
+        6 => RogueRequest::Leave,
+        7 => RogueRequest::Join(UNKNOWN_NODE, SimulatedNode::address_of(&rogue.host)),
+        8 => RogueRequest::Promote(rogue.id),
+        9 => RogueRequest::Remove(other),
+        10 => RogueRequest::Lead(rogue.id),
+        _ => RogueRequest::Propose(Box::new(forbidden(rogue, other, rng))),
     }
 }
 
 /// A command that a node with this role may not propose.
 fn forbidden(rogue: &SimulatedNode, other: NodeId, rng: &mut SmallRng) -> Command {
-    let most = if rogue.role == Role::DmzLearner { 5 } else { 4 };
+    let most = if rogue.role == NodeRole::DmzLearner { 5 } else { 4 };
     let action = match rng.gen_range(0..most) {
-        0 => Action::SetNodeRole(rogue.id, Role::Voter),
+        0 => Action::SetNodeRole(rogue.id, NodeRole::Voter),
         1 => Action::RemoveNode(other),
         2 => Action::Sweep,
         3 => Action::CreateJoinToken(JoinToken {
             id: JoinTokenId(clients::uuid(rng)),
             secret: KeyedHash([7; 32]),
-            role: Role::Voter,
+            role: NodeRole::Voter,
             expires_at: Timestamp(u64::MAX),
             used_by: None,
         }),
@@ -123,9 +132,9 @@ fn forbidden(rogue: &SimulatedNode, other: NodeId, rng: &mut SmallRng) -> Comman
 }
 
 /// The name of a request, for the trace.
-fn name(demand: &Demand) -> String {
+fn name(demand: &RogueRequest) -> String {
     match demand {
-        Demand::Propose(command) => format!("propose {:?}", command.action),
+        RogueRequest::Propose(command) => format!("propose {:?}", command.action),
         demand => format!("{demand:?}"),
     }
 }

@@ -2,7 +2,7 @@
 //! invariant and the command that repeats it.
 
 use crate::domain_run;
-use crate::invariant::Broken;
+use crate::invariant::InvariantError;
 use serde::{Deserialize, Serialize};
 use std::io::{IsTerminal as _, Write as _};
 use std::ops::Range;
@@ -13,7 +13,7 @@ use std::time::Duration;
 
 /// The result of one seed. Its process prints it as one line of JSON.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Line {
+pub struct SeedResult {
     pub seed: u64,
     /// The broken invariant and the observation.
     pub broken: Option<(String, String)>,
@@ -27,7 +27,7 @@ pub struct Line {
     pub story: Option<PathBuf>,
 }
 
-impl Line {
+impl SeedResult {
     fn bare(seed: u64, broken: Option<(String, String)>) -> Self {
         Self { seed, broken, trace: String::new(), simulated_ms: 0, operations: 0, story: None }
     }
@@ -39,53 +39,53 @@ impl Line {
 
     /// The result of a run of the replicated state alone.
     #[must_use]
-    pub fn of_domain(seed: u64, broken: Option<&domain_run::world::Failure>) -> Self {
+    pub fn of_domain(seed: u64, broken: Option<&domain_run::simulator::DomainRunError>) -> Self {
         Self::bare(seed, broken.map(|failure| ("domain".to_owned(), failure.to_string())))
     }
 
     /// The value of the field `broken`.
     #[must_use]
-    pub fn of(broken: &Broken) -> (String, String) {
+    pub fn of(broken: &InvariantError) -> (String, String) {
         (broken.invariant.to_owned(), broken.what.clone())
     }
 }
 
 /// A seed with additional arguments for its process.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Case {
+pub struct SeedCase {
     pub seed: u64,
     pub arguments: Vec<String>,
 }
 
 #[derive(Debug, Clone)]
-pub enum Cases {
+pub enum SeedCases {
     Range(Range<u64>),
-    Listed(Vec<Case>),
+    List(Vec<SeedCase>),
 }
 
-impl Cases {
-    fn at(&self, place: u64) -> Option<Case> {
+impl SeedCases {
+    fn at(&self, place: u64) -> Option<SeedCase> {
         match self {
             Self::Range(seeds) => {
                 let seed = seeds.start.checked_add(place).filter(|seed| *seed < seeds.end)?;
-                Some(Case { seed, arguments: Vec::new() })
+                Some(SeedCase { seed, arguments: Vec::new() })
             }
-            Self::Listed(cases) => cases.get(usize::try_from(place).ok()?).cloned(),
+            Self::List(cases) => cases.get(usize::try_from(place).ok()?).cloned(),
         }
     }
 
     fn number(&self) -> u64 {
         match self {
             Self::Range(seeds) => seeds.end - seeds.start,
-            Self::Listed(cases) => cases.len() as u64,
+            Self::List(cases) => cases.len() as u64,
         }
     }
 }
 
 /// The options of [`run`].
 #[derive(Debug, Clone)]
-pub struct Order {
-    pub cases: Cases,
+pub struct RunnerOptions {
+    pub cases: SeedCases,
     /// No seed starts after this time.
     pub time: Option<Duration>,
     /// The number of processes at the same time.
@@ -96,17 +96,17 @@ pub struct Order {
     pub arguments: Vec<String>,
 }
 
-struct Board {
+struct RunnerState {
     next: u64,
-    lines: Vec<Line>,
+    lines: Vec<SeedResult>,
     failed: bool,
 }
 
 /// Runs the seeds. Returns their results in the order in which they ended.
-pub fn run(order: &Order) -> std::io::Result<Vec<Line>> {
+pub fn run(order: &RunnerOptions) -> std::io::Result<Vec<SeedResult>> {
     let program = std::env::current_exe()?;
     let begun = now();
-    let board = Mutex::new(Board { next: 0, lines: Vec::new(), failed: false });
+    let board = Mutex::new(RunnerState { next: 0, lines: Vec::new(), failed: false });
     let lock = || board.lock().unwrap_or_else(PoisonError::into_inner);
     std::thread::scope(|scope| {
         for _ in 0..order.jobs.max(1) {
@@ -138,23 +138,23 @@ pub fn run(order: &Order) -> std::io::Result<Vec<Line>> {
     Ok(lines)
 }
 
-fn run_one(program: &std::path::Path, Case { seed, arguments }: &Case) -> Line {
+fn run_one(program: &std::path::Path, SeedCase { seed, arguments }: &SeedCase) -> SeedResult {
     let seed = *seed;
     let output = Command::new(program).args(["--seed", &seed.to_string(), "--json"]).args(arguments).output();
     let output = match output {
         Ok(output) => output,
-        Err(error) => return Line::lost(seed, format!("its process did not start: {error}")),
+        Err(error) => return SeedResult::lost(seed, format!("its process did not start: {error}")),
     };
     let text = String::from_utf8_lossy(&output.stdout);
     let line = text.lines().next_back().and_then(|line| serde_json::from_str(line).ok());
     line.unwrap_or_else(|| {
         let errors = String::from_utf8_lossy(&output.stderr);
         let errors: Vec<&str> = errors.lines().take(5).collect();
-        Line::lost(seed, format!("its process ended with {}: {}", output.status, errors.join(" | ")))
+        SeedResult::lost(seed, format!("its process ended with {}: {}", output.status, errors.join(" | ")))
     })
 }
 
-fn show_progress(board: &Board, order: &Order, passed: Duration) {
+fn show_progress(board: &RunnerState, order: &RunnerOptions, passed: Duration) {
     let mut out = std::io::stdout();
     if !out.is_terminal() {
         return;
@@ -167,7 +167,7 @@ fn show_progress(board: &Board, order: &Order, passed: Duration) {
     let _ = out.flush();
 }
 
-fn report_failure(line: &Line, case: &Case) {
+fn report_failure(line: &SeedResult, case: &SeedCase) {
     let Some((invariant, what)) = &line.broken else { return };
     let mut out = std::io::stdout();
     let _ = writeln!(out, "\rseed {}: {invariant}: {what}", line.seed);
@@ -177,7 +177,7 @@ fn report_failure(line: &Line, case: &Case) {
     }
 }
 
-fn summarise(lines: &[Line], passed: Duration) {
+fn summarise(lines: &[SeedResult], passed: Duration) {
     let mut out = std::io::stdout();
     let seconds = passed.as_secs_f64().max(0.001);
     let simulated: u64 = lines.iter().map(|line| line.simulated_ms).sum();

@@ -12,7 +12,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 /// The start of every run, in milliseconds of Unix time.
-const EPOCH: u64 = 1_760_000_000_000;
+const START_UNIX_MS: u64 = 1_760_000_000_000;
 
 thread_local! {
     static NOW: Cell<Duration> = const { Cell::new(Duration::ZERO) };
@@ -26,7 +26,7 @@ pub(crate) fn set(now: Duration) {
     }
     NOW.set(now);
     let ms = u64::try_from(now.as_millis()).unwrap_or(u64::MAX);
-    passquorum_domain::planted::set_clock(Timestamp(EPOCH.saturating_add(ms)));
+    passquorum_domain::planted::set_clock(Timestamp(START_UNIX_MS.saturating_add(ms)));
 }
 
 /// The time since the start of the simulation.
@@ -67,7 +67,7 @@ impl Clock for NodeClock {
         let elapsed = i64::try_from(now().as_millis()).unwrap_or(i64::MAX);
         let drifted = elapsed.saturating_mul(self.drift.load(Ordering::Relaxed)) / 1_000_000;
         let offset = self.offset_ms.load(Ordering::Relaxed);
-        Timestamp(EPOCH.saturating_add_signed(elapsed + drifted + offset))
+        Timestamp(START_UNIX_MS.saturating_add_signed(elapsed + drifted + offset))
     }
 }
 
@@ -77,7 +77,7 @@ pub(crate) struct TrueTime;
 
 impl TimeProvider for TrueTime {
     fn current_time(&self) -> Option<UnixTime> {
-        Some(UnixTime::since_unix_epoch(Duration::from_millis(EPOCH) + now()))
+        Some(UnixTime::since_unix_epoch(Duration::from_millis(START_UNIX_MS) + now()))
     }
 }
 

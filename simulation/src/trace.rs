@@ -12,53 +12,53 @@ use std::fmt;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 #[derive(Debug, Clone)]
-pub struct Event {
+pub struct TraceEvent {
     /// The simulated time, in microseconds.
     pub at: u64,
-    pub what: What,
+    pub what: TraceEventKind,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum What {
+pub enum TraceEventKind {
     /// A node's process started, with the number of its starts so far.
     Up(NodeId, u32),
     /// A node's process ended, or did not start.
     Down(NodeId, String),
     /// A node became leader of a term.
-    Leads(NodeId, u64),
+    BecameLeader(NodeId, u64),
     /// A node entered a term.
     Term(NodeId, u64),
     /// A node lost its leadership.
-    Follows(NodeId),
+    BecameFollower(NodeId),
     /// A node has applied this index, and its state has this digest.
     Applied(NodeId, u64, u64),
     /// A fault started. The number identifies it.
-    Fault(u32, String),
+    FaultStarted(u32, String),
     /// A fault has ended.
-    Mended(u32),
+    FaultEnded(u32),
     /// A node's write into the directory's container took effect.
     Mirrored(NodeId, Fence),
     /// A learner that an attacker took over sent a request to a node. Has the request and its result.
-    Demanded(NodeId, NodeId, String),
+    RogueRequest(NodeId, NodeId, String),
     /// A client's operation started or ended.
     Client(u32, String),
     /// The run enters another phase.
     Phase(&'static str),
 }
 
-impl fmt::Display for What {
+impl fmt::Display for TraceEventKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Up(node, boot) => write!(f, "node {node} up {boot}"),
             Self::Down(node, why) => write!(f, "node {node} down: {why}"),
-            Self::Leads(node, term) => write!(f, "node {node} leads {term}"),
+            Self::BecameLeader(node, term) => write!(f, "node {node} leads {term}"),
             Self::Term(node, term) => write!(f, "node {node} in term {term}"),
-            Self::Follows(node) => write!(f, "node {node} leads no more"),
+            Self::BecameFollower(node) => write!(f, "node {node} leads no more"),
             Self::Applied(node, index, digest) => write!(f, "node {node} at {index} {digest:x}"),
-            Self::Fault(id, what) => write!(f, "fault {id} {what}"),
-            Self::Mended(id) => write!(f, "fault {id} mended"),
+            Self::FaultStarted(id, what) => write!(f, "fault {id} {what}"),
+            Self::FaultEnded(id) => write!(f, "fault {id} mended"),
             Self::Mirrored(node, fence) => write!(f, "node {node} mirrored {fence}"),
-            Self::Demanded(node, of, what) => write!(f, "node {node} demands of {of}: {what}"),
+            Self::RogueRequest(node, of, what) => write!(f, "node {node} demands of {of}: {what}"),
             Self::Client(client, what) => write!(f, "client {client} {what}"),
             Self::Phase(phase) => write!(f, "phase {phase}"),
         }
@@ -66,20 +66,20 @@ impl fmt::Display for What {
 }
 
 #[derive(Default)]
-pub struct Trace(Mutex<Inner>);
+pub struct Trace(Mutex<TraceState>);
 
 #[derive(Default)]
-struct Inner {
-    events: Vec<Event>,
+struct TraceState {
+    events: Vec<TraceEvent>,
     hash: Sha256,
 }
 
 impl Trace {
-    pub fn record(&self, what: What) {
+    pub fn record(&self, what: TraceEventKind) {
         let at = time::stamp();
         let mut inner = self.inner();
         inner.hash.update(format!("{at} {what}\n"));
-        inner.events.push(Event { at, what });
+        inner.events.push(TraceEvent { at, what });
     }
 
     /// The hash of the events so far.
@@ -91,11 +91,11 @@ impl Trace {
 
     /// The events so far.
     #[must_use]
-    pub fn events(&self) -> Vec<Event> {
+    pub fn events(&self) -> Vec<TraceEvent> {
         self.inner().events.clone()
     }
 
-    fn inner(&self) -> MutexGuard<'_, Inner> {
+    fn inner(&self) -> MutexGuard<'_, TraceState> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -10,9 +10,9 @@ pub(crate) mod stored_cookies;
 pub mod svg;
 pub mod tab;
 
-use crate::extract::computer::Computer;
+use crate::extract::computer::ComputerParams;
 use crate::extract::path_prefix::PathPrefix;
-use crate::extract::tab::Tab;
+use crate::extract::tab::BrowserTab;
 use crate::page_error::PageError;
 use axum::body::{Body, Bytes};
 use axum::extract::{FromRequest, FromRequestParts, Request};
@@ -23,23 +23,23 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::translations::Translations;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::failure::problems::Wrong;
-use passquorum_sites_engine::locale::{Key, Spoken};
-use passquorum_sites_engine::visitor::origin::Origin;
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::error::field_errors::RejectedForm;
+use passquorum_sites_engine::locale::{Locale, MessageKey};
+use passquorum_sites_engine::visitor::origin::VisitorOrigin;
 use passquorum_sites_engine::visitor::session::BrowserId;
-use passquorum_sites_engine::visitor::{Form, Visitor, csrf};
+use passquorum_sites_engine::visitor::{FormData, Visitor, csrf};
 use uuid::Uuid;
 use zeroize::{Zeroize, Zeroizing};
 
 /// One request's visitor.
 #[derive(Debug, Clone)]
-pub(crate) struct Visit {
+pub(crate) struct RequestContext {
     /// Names the request on error pages and in the log.
     pub(crate) request: Uuid,
     pub(crate) browser: BrowserId,
     /// The network source of the request.
-    pub(crate) source: Origin,
+    pub(crate) source: VisitorOrigin,
     /// The host and port that the browser asked for. A visitor can forge them.
     pub(crate) host: Option<String>,
     /// The path prefix under which the browser asked. `path` lacks it.
@@ -49,16 +49,16 @@ pub(crate) struct Visit {
     /// The request's headers with cookies.
     pub(crate) cookies: HeaderMap,
     /// The visitor's language and its texts.
-    pub(crate) spoken: Spoken,
+    pub(crate) spoken: Locale,
     /// The domain controller of the visitor's computer, from the URL.
-    pub(crate) computer: Computer,
+    pub(crate) computer: ComputerParams,
     /// The task of this browser window, from the URL.
-    pub(crate) tab: Tab,
+    pub(crate) tab: BrowserTab,
     /// What was wrong with the form that was sent from this page.
-    pub(crate) wrong: Option<Wrong>,
+    pub(crate) wrong: Option<RejectedForm>,
 }
 
-impl Visit {
+impl RequestContext {
     /// The visitor, as the engine knows them.
     pub(crate) fn visitor(&self) -> Visitor {
         Visitor::new(self.request, self.browser, self.source)
@@ -92,19 +92,19 @@ impl Visit {
             && !self.path.starts_with("/helpdesk/user/");
         let query = if is_posted { "/helpdesk/".to_owned() } else { self.tab.onto(self.computer.query()) };
         let mark = if !query.contains('?') { '?' } else { '&' };
-        format!("{query}{mark}{LANGUAGE}={language}")
+        format!("{query}{mark}{LANGUAGE_PARAM}={language}")
     }
 }
 
 /// The query parameter for the language.
-pub(crate) const LANGUAGE: &str = "lang";
+pub(crate) const LANGUAGE_PARAM: &str = "lang";
 
 /// Whether the page at a path is translated.
 pub(crate) fn speaks(path: &str) -> bool {
     !["/admin", "/api/", "/static/"].iter().any(|start| path.starts_with(start))
 }
 
-impl<S: Sync> FromRequestParts<S> for Visit {
+impl<S: Sync> FromRequestParts<S> for RequestContext {
     type Rejection = PageError;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, PageError> {
@@ -112,65 +112,66 @@ impl<S: Sync> FromRequestParts<S> for Visit {
             .extensions
             .get::<Self>()
             .cloned()
-            .ok_or_else(|| Failure::internal("no visit: not wrapped").into())
+            .ok_or_else(|| AppError::internal("no visit: not wrapped").into())
     }
 }
 
 /// A form whose CSRF token matches its browser.
-pub(crate) struct Checked(pub(crate) Form);
+pub(crate) struct CsrfCheckedForm(pub(crate) FormData);
 
-impl FromRequest<App> for Checked {
+impl FromRequest<App> for CsrfCheckedForm {
     type Rejection = PageError;
 
     async fn from_request(request: Request, app: &App) -> Result<Self, PageError> {
         let (mut parts, body) = request.into_parts();
-        let visit = Visit::from_request_parts(&mut parts, app).await?;
-        let Unchecked(form) = Unchecked::from_request(Request::from_parts(parts, body), app).await?;
-        csrf::check(&app.ports, visit.browser, form.text(csrf::FIELD))?;
+        let visit = RequestContext::from_request_parts(&mut parts, app).await?;
+        let CsrfUnchecked(form) = CsrfUnchecked::from_request(Request::from_parts(parts, body), app).await?;
+        csrf::check(&app.ports, visit.browser, form.text(csrf::TOKEN_FIELD))?;
         Ok(Self(form))
     }
 }
 
 /// A form whose CSRF token is not checked yet. The code that acts on the form must check it.
-pub(crate) struct Unchecked<T>(pub(crate) T);
+pub(crate) struct CsrfUnchecked<T>(pub(crate) T);
 
-impl<S: Sync> FromRequest<S> for Unchecked<Form> {
+impl<S: Sync> FromRequest<S> for CsrfUnchecked<FormData> {
     type Rejection = PageError;
 
     async fn from_request(request: Request, _: &S) -> Result<Self, PageError> {
         let (parts, body) = request.into_parts();
         let is_form =
             parts.headers.get(header::CONTENT_TYPE).and_then(|value| value.to_str().ok()).is_some_and(
-                |kind| kind.split(';').next().unwrap_or("").trim().eq_ignore_ascii_case(FORM_TYPE),
+                |kind| kind.split(';').next().unwrap_or("").trim().eq_ignore_ascii_case(FORM_CONTENT_TYPE),
             );
         let bytes = bounded(body, source::form_limit(&parts.uri)).await?;
         if !is_form {
-            return Err(Failure::bad_input(Key("bad-not-a-form")).into());
+            return Err(AppError::bad_input(MessageKey("bad-not-a-form")).into());
         }
-        Ok(Self(Form::parse(&bytes)?))
+        Ok(Self(FormData::parse(&bytes)?))
     }
 }
 
-const FORM_TYPE: &str = "application/x-www-form-urlencoded";
+const FORM_CONTENT_TYPE: &str = "application/x-www-form-urlencoded";
 
 /// Reads the whole body, or fails if it is longer than `limit`. The excess is read and dropped, up to a bound, so that
 /// the client can read the response.
-pub(crate) async fn bounded(body: Body, limit: usize) -> Result<Zeroizing<Vec<u8>>, Failure> {
+pub(crate) async fn bounded(body: Body, limit: usize) -> Result<Zeroizing<Vec<u8>>, AppError> {
     let mut body = body;
     let mut bytes = Zeroizing::new(Vec::new());
     let mut seen = 0_usize;
     while let Some(frame) = body.frame().await {
-        let frame = frame.map_err(|error| Failure::bad_input(Key("bad-broken-off")).because(error))?;
+        let frame =
+            frame.map_err(|error| AppError::bad_input(MessageKey("bad-broken-off")).because(error))?;
         let Ok(data) = frame.into_data() else { continue };
         seen = seen.saturating_add(data.len());
-        if seen > source::DRAIN_LIMIT {
+        if seen > source::MAX_DRAIN_BYTES {
             break;
         }
         if seen <= limit {
             append(&mut bytes, &data);
         }
     }
-    if seen > limit { Err(Failure::new(ErrorCode::TooLarge)) } else { Ok(bytes) }
+    if seen > limit { Err(AppError::new(ErrorCode::TooLarge)) } else { Ok(bytes) }
 }
 
 /// Grows by moving to a new buffer and wiping the old one, where `extend` would leave copies behind.

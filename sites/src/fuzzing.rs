@@ -1,8 +1,8 @@
 //! Fuzz targets for what browsers and API clients send. Only tests and the fuzzer call them; each function
 //! takes any bytes, and a finding is a panic.
 
-use crate::extract::computer::Computer;
-use crate::extract::tab::Tab;
+use crate::extract::computer::ComputerParams;
+use crate::extract::tab::BrowserTab;
 use crate::extract::{cookies, source};
 use crate::extract::{path_prefix, svg};
 use crate::static_files::negotiation;
@@ -10,19 +10,19 @@ use crate::{admin, api};
 use http::{HeaderMap, HeaderValue, Request, Uri, header};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::ports::SiteSettings;
-use passquorum_sites_engine::run::Progress;
+use passquorum_sites_engine::run::RunProgress;
 use passquorum_sites_engine::staff::sign_in::openid::AuthorizationRequest;
-use passquorum_sites_engine::visitor::Form;
-use passquorum_sites_engine::visitor::session::{Staff, opened, sealed, stored};
+use passquorum_sites_engine::visitor::FormData;
+use passquorum_sites_engine::visitor::session::{StaffSession, opened, sealed, store};
 
 /// The body of a form, read as fields of the Self-Service site and as the Admin site's form of a policy.
 pub fn forms(data: &[u8]) {
     drop(svg::plain(data.to_vec()));
     drop(path_prefix::with_prefix("/pw", &String::from_utf8_lossy(data)));
-    let Ok(form) = Form::parse(data) else { return };
+    let Ok(form) = FormData::parse(data) else { return };
     for name in ["name", "csrf", "step", "answer-0", "password"] {
         form.text(name);
         drop(form.password(name));
@@ -45,17 +45,17 @@ pub fn cookies(data: &[u8]) {
         cookies::language(&headers).as_ref().map(cookies::set_language),
     ));
     if let Ok(held) = str::from_utf8(data) {
-        drop((sealed(held), stored::reference(held), AuthorizationRequest::parse(held, Site::Admin)));
+        drop((sealed(held), store::reference(held), AuthorizationRequest::parse(held, Site::Admin)));
     }
     // A browser carries the failure of its last form without a seal.
-    if let Ok(failure) = serde_json::from_slice::<Failure>(data) {
+    if let Ok(failure) = serde_json::from_slice::<AppError>(data) {
         drop((failure.http_status(), failure.remedy(Site::SelfService), failure.said_in(&Texts::english())));
     }
-    if let Some(progress) = opened::<Progress>(data, Timestamp(0)) {
+    if let Some(progress) = opened::<RunProgress>(data, Timestamp(0)) {
         progress.marker();
         progress.with_next_ticket();
     }
-    if let Some(staff) = opened::<Staff>(data, Timestamp(0)) {
+    if let Some(staff) = opened::<StaffSession>(data, Timestamp(0)) {
         let _ = staff.actor();
     }
 }
@@ -64,10 +64,10 @@ pub fn cookies(data: &[u8]) {
 pub fn api_headers(data: &[u8]) {
     if let Ok(uri) = Uri::try_from(data) {
         drop(path_prefix::without("/pw", &uri));
-        let query = Computer::of(&uri).query();
-        let again = Uri::try_from(format!("/{query}")).map(|uri| Computer::of(&uri).query());
+        let query = ComputerParams::of(&uri).query();
+        let again = Uri::try_from(format!("/{query}")).map(|uri| ComputerParams::of(&uri).query());
         assert_eq!(again.ok(), Some(query));
-        drop(Tab::of(&uri).cookie());
+        drop(BrowserTab::of(&uri).cookie());
     }
     api::fuzzing::headers(&|name| with(name, data));
     negotiation::preferred_coding(&with(header::ACCEPT_ENCODING, data));

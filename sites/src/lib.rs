@@ -19,7 +19,7 @@ pub mod extract;
 #[doc(hidden)]
 pub mod fuzzing;
 mod headers;
-mod old_paths;
+mod legacy_paths;
 mod page_error;
 mod self_service;
 mod staff;
@@ -29,19 +29,19 @@ pub mod view;
 pub use crate::extract::path_prefix::under_prefix;
 pub use crate::extract::source::{LocalOperator, PeerAddress};
 pub use crate::headers::{guard as guard_headers, page_response};
-pub use crate::staff::{Access, Route};
+pub use crate::staff::{RouteAccess, StaffRoute};
 pub use crate::static_files::built_in as built_in_files;
 pub use passquorum_sites_engine::app::source_limits::SourceLimits;
 pub use passquorum_sites_engine::daily_tasks::DailyTasks;
-pub use passquorum_sites_engine::failure::Failure;
-pub use passquorum_sites_engine::hashing::Hashing;
+pub use passquorum_sites_engine::error::AppError;
+pub use passquorum_sites_engine::hashing::HashingMode;
 pub use passquorum_sites_engine::locale::{LocaleError, Locales};
 pub use passquorum_sites_engine::ports::{ManualPage, Ports, ServedSite, SiteSettings};
-pub use passquorum_sites_engine::profiles::profile_store::{Registered, seal as seal_profile};
+pub use passquorum_sites_engine::profiles::profile_store::{RegisteredProfile, seal as seal_profile};
 pub use passquorum_sites_engine::staff::permission::Permission;
 
-use crate::api::ApiProblem;
-use crate::extract::computer::Computer;
+use crate::api::ApiError;
+use crate::extract::computer::ComputerParams;
 use axum::Router;
 use axum::response::Redirect;
 use axum::routing::{MethodRouter, get};
@@ -68,7 +68,7 @@ impl Sites {
     }
 
     /// Every site on one router. The caller's listener puts [`PeerAddress`] or [`LocalOperator`] into the extensions of
-    /// each request. If a [`Limit`](passquorum_domain::rate_limit::Limit) refused the request, it is in the extensions
+    /// each request. If a [`LimitKind`](passquorum_domain::rate_limit::Limit) refused the request, it is in the extensions
     /// of the response.
     pub fn router(&self) -> Router {
         self.router_of(&ServedSite::ALL)
@@ -76,7 +76,7 @@ impl Sites {
 
     fn router_of(&self, served: &[ServedSite]) -> Router {
         let app = &self.app;
-        let mut sites = common_routes(app, self.self_service(), served).fallback(old_paths::every_site);
+        let mut sites = common_routes(app, self.self_service(), served).fallback(legacy_paths::every_site);
         for (part, site, routes) in [
             (ServedSite::Helpdesk, Site::Helpdesk, helpdesk::ROUTES),
             (ServedSite::Admin, Site::Admin, admin::ROUTES),
@@ -127,7 +127,7 @@ impl Sites {
 pub fn perimeter_api(ports: &Ports) -> Router {
     let consensus = Arc::clone(&ports.consensus);
     Router::new().fallback(move || async move {
-        ApiProblem::from(ProposeError::Forbidden { voters: consensus.local().voter_sites() })
+        ApiError::from(ProposeError::Forbidden { voters: consensus.local().voter_sites() })
     })
 }
 
@@ -135,7 +135,8 @@ pub fn perimeter_api(ports: &Ports) -> Router {
 /// `port` carries out the requests of its pages.
 pub fn perimeter_router(ports: Ports, settings: SiteSettings, port: Arc<dyn SelfService>) -> Router {
     let app = App::new(ports, SourceLimits::new(Arc::new(settings)));
-    let sites = common_routes(&app, port, &[ServedSite::SelfService]).fallback(old_paths::self_service_only);
+    let sites =
+        common_routes(&app, port, &[ServedSite::SelfService]).fallback(legacy_paths::self_service_only);
     headers::wrap(sites, app)
 }
 
@@ -162,7 +163,7 @@ fn front_doors() -> Router<App> {
 
 /// Redirects to the front page of a door, and keeps `?dc=NAME`.
 fn to_door(door: EntryPoint) -> MethodRouter<App> {
-    get(move |computer: Computer| async move {
+    get(move |computer: ComputerParams| async move {
         Redirect::permanent(&format!("{}{}", door.home(), computer.query()))
     })
 }

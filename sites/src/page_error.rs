@@ -1,17 +1,17 @@
 //! Turns failures into responses with an HTTP status.
 //!
-//! A [`Failure`] that a handler returns becomes an empty response with the failure in its extensions. The wrapper in
+//! A [`AppError`] that a handler returns becomes an empty response with the failure in its extensions. The wrapper in
 //! `headers` then renders the page, since it knows the request id and the site.
 
 use axum::response::{IntoResponse, Response};
 use http::StatusCode;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 
 /// A failure that a handler returns.
 #[derive(Debug)]
-pub(crate) struct PageError(pub(crate) Failure);
+pub(crate) struct PageError(pub(crate) AppError);
 
-impl<E: Into<Failure>> From<E> for PageError {
+impl<E: Into<AppError>> From<E> for PageError {
     fn from(error: E) -> Self {
         Self(error.into())
     }
@@ -27,6 +27,6 @@ impl IntoResponse for PageError {
 }
 
 /// The HTTP status of a failure.
-pub(crate) fn status(failure: &Failure) -> StatusCode {
+pub(crate) fn status(failure: &AppError) -> StatusCode {
     StatusCode::from_u16(failure.http_status()).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR)
 }

@@ -1,20 +1,20 @@
 //! Sign-in and sign-out on the Admin and Helpdesk sites, and the guard in front of all their other pages.
 //!
 //! Invariant: a site's router is built only from its route table, and every route that is not open has the guard. A
-//! guarded handler finds the [`Staff`] in the request's extensions, and on the Admin site also their rights. A session
+//! guarded handler finds the [`StaffSession`] in the request's extensions, and on the Admin site also their rights. A session
 //! ends when its account becomes unusable or loses its role: see `watch`.
 
-mod entry;
 pub(crate) mod factor;
-pub(crate) mod fresh;
 pub(crate) mod kerberos;
 pub(crate) mod openid;
+pub(crate) mod reauthentication;
+mod session_cache;
+mod session_start;
 mod sign_in_page;
-mod watch;
 
 pub(crate) use sign_in_page::{admitted, show_sign_in, sign_in};
 
-use crate::extract::{Visit, cookies};
+use crate::extract::{RequestContext, cookies};
 use crate::page_error::PageError;
 use crate::view::go;
 use axum::Router;
@@ -30,20 +30,20 @@ use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::staff::permission::{Permission, Rights};
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::staff::permission::{AdminRights, Permission};
 use passquorum_sites_engine::staff::sign_in;
 use passquorum_sites_engine::staff::sign_in::SessionCheck;
-use passquorum_sites_engine::visitor::Form;
-use passquorum_sites_engine::visitor::session::Staff;
-use watch::Watch;
+use passquorum_sites_engine::visitor::FormData;
+use passquorum_sites_engine::visitor::session::StaffSession;
+use session_cache::SessionCheckCache;
 
-const CLUSTER_PAGE: &str = "/admin/nodes";
+const CLUSTER_PAGE_PATH: &str = "/admin/nodes";
 
 /// The routes that a node serves although it may have missed the end of a session: those that help to repair the cluster, and the
 /// sign-out, which must still clear the cookie.
-const WITHOUT_QUORUM: [&str; 7] = [
-    CLUSTER_PAGE,
+const QUORUM_EXEMPT_PATHS: [&str; 7] = [
+    CLUSTER_PAGE_PATH,
     "/admin/cluster",
     "/admin/instances",
     "/admin/manual",
@@ -54,20 +54,20 @@ const WITHOUT_QUORUM: [&str; 7] = [
 
 /// Who may call a route.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Access {
+pub enum RouteAccess {
     /// Anyone: the sign-in itself, and the set-up, which has a guard of its own.
-    Open,
+    Public,
     /// Users who are signed in on the site.
     SignedIn,
 }
 
 /// One route of a site where people sign in.
-pub struct Route {
+pub struct StaffRoute {
     pub method: Method,
     /// The path, with `{…}` for its parameters.
     pub path: &'static str,
     /// Who may call it.
-    pub access: Access,
+    pub access: RouteAccess,
     /// The permission that the route needs on the Admin site.
     pub permission: Option<Permission>,
     /// Whether an administrator must have proved who they are a short time ago.
@@ -75,13 +75,13 @@ pub struct Route {
     handler: fn() -> MethodRouter<App>,
 }
 
-impl Route {
+impl StaffRoute {
     /// A GET route for signed-in users.
     pub(crate) const fn get(path: &'static str, handler: fn() -> MethodRouter<App>) -> Self {
         Self {
             method: Method::GET,
             path,
-            access: Access::SignedIn,
+            access: RouteAccess::SignedIn,
             permission: None,
             needs_fresh_proof: false,
             handler,
@@ -93,7 +93,7 @@ impl Route {
         Self {
             method: Method::POST,
             path,
-            access: Access::SignedIn,
+            access: RouteAccess::SignedIn,
             permission: None,
             needs_fresh_proof: false,
             handler,
@@ -102,7 +102,14 @@ impl Route {
 
     /// A route for anyone.
     pub(crate) const fn open(method: Method, path: &'static str, handler: fn() -> MethodRouter<App>) -> Self {
-        Self { method, path, access: Access::Open, permission: None, needs_fresh_proof: false, handler }
+        Self {
+            method,
+            path,
+            access: RouteAccess::Public,
+            permission: None,
+            needs_fresh_proof: false,
+            handler,
+        }
     }
 
     /// Restricts the route to users with this permission.
@@ -119,8 +126,8 @@ impl Route {
 
     /// Whether these rights allow the route, for the policy that its URL names. An Admin route that names no permission
     /// needs the full role.
-    fn is_open_to(&self, rights: &Rights, policy: Option<PolicyId>) -> bool {
-        self.access == Access::Open
+    fn is_open_to(&self, rights: &AdminRights, policy: Option<PolicyId>) -> bool {
+        self.access == RouteAccess::Public
             || rights.permit(self.permission.unwrap_or(Permission::Administer), policy)
     }
 
@@ -144,7 +151,7 @@ impl Route {
 }
 
 /// Whether these rights allow a request to a URL. Pages use it to hide links and buttons that would be refused.
-pub(crate) fn is_open(routes: &[Route], method: &Method, address: &str, rights: &Rights) -> bool {
+pub(crate) fn is_open(routes: &[StaffRoute], method: &Method, address: &str, rights: &AdminRights) -> bool {
     let address = address.split(['?', '#']).next().unwrap_or(address);
     let fitting = routes.iter().filter(|route| route.method == *method);
     let fitting = fitting.filter_map(|route| Some((route, route.parts(address)?)));
@@ -160,22 +167,22 @@ fn policy_in<'a>(parts: impl IntoIterator<Item = (&'a str, &'a str)>) -> Option<
 
 /// The guard of one route.
 #[derive(Clone)]
-struct Guard {
+struct StaffGuard {
     app: App,
     site: Site,
-    route: &'static Route,
-    watch: Watch,
+    route: &'static StaffRoute,
+    watch: SessionCheckCache,
 }
 
 /// Builds a site's router from its route table.
-pub(crate) fn router(app: &App, site: Site, routes: &'static [Route]) -> Router<App> {
-    let watch = Watch::default();
+pub(crate) fn router(app: &App, site: Site, routes: &'static [StaffRoute]) -> Router<App> {
+    let watch = SessionCheckCache::default();
     routes.iter().fold(Router::new(), |router, route| {
         let handler = (route.handler)();
         let handler = match route.access {
-            Access::Open => handler,
-            Access::SignedIn => {
-                let guard = Guard { app: app.clone(), site, route, watch: watch.clone() };
+            RouteAccess::Public => handler,
+            RouteAccess::SignedIn => {
+                let guard = StaffGuard { app: app.clone(), site, route, watch: watch.clone() };
                 handler.route_layer(from_fn_with_state(guard, let_in))
             }
         };
@@ -184,23 +191,24 @@ pub(crate) fn router(app: &App, site: Site, routes: &'static [Route]) -> Router<
 }
 
 async fn let_in(
-    State(guard): State<Guard>,
+    State(guard): State<StaffGuard>,
     parts: Result<RawPathParams, RawPathParamsRejection>,
-    visit: Visit,
+    visit: RequestContext,
     mut request: Request,
     next: Next,
 ) -> Response {
-    let Guard { app, site, route, .. } = &guard;
+    let StaffGuard { app, site, route, .. } = &guard;
     let reads = request.method() == Method::GET;
     let Some(staff) = visit.staff(app, *site) else {
-        let refused =
-            || PageError(Failure::new(ErrorCode::Unauthenticated).again(sign_in_path(*site))).into_response();
+        let refused = || {
+            PageError(AppError::new(ErrorCode::Unauthenticated).again(sign_in_path(*site))).into_response()
+        };
         return if reads { go(sign_in_path(*site), None) } else { refused() };
     };
     let check = match guard.check_session(&visit, &staff, reads).await {
         Ok(SessionCheck::Ended) => return signed_out(app, &visit, &staff, reads).await,
         Ok(check) => check,
-        Err(_) if route.path == home(Site::Admin) => return go(CLUSTER_PAGE, None),
+        Err(_) if route.path == home(Site::Admin) => return go(CLUSTER_PAGE_PATH, None),
         Err(failure) => return PageError(failure.again(home(*site))).into_response(),
     };
     // The Helpdesk site checks the roles itself, since they depend on the user who is being helped.
@@ -218,7 +226,8 @@ async fn let_in(
                     reads && request.uri().query().is_some_and(|query| query.starts_with("saved="));
                 if route.needs_fresh_proof
                     && !is_report
-                    && let Some(response) = fresh::demand(app, &visit, &staff, &rights, route).await
+                    && let Some(response) =
+                        reauthentication::demand(app, &visit, &staff, &rights, route).await
                 {
                     return response;
                 }
@@ -231,26 +240,26 @@ async fn let_in(
     next.run(request).await
 }
 
-impl Visit {
+impl RequestContext {
     /// Who is signed in on a site.
-    fn staff(&self, app: &App, site: Site) -> Option<Staff> {
+    fn staff(&self, app: &App, site: Site) -> Option<StaffSession> {
         cookies::staff(&app.ports, self.browser, &self.cookies, site)
     }
 }
 
-impl Guard {
+impl StaffGuard {
     /// Checks whether a session still holds. That needs the cluster's present state, since this node may not know yet of a
     /// sign-out. On the Admin site a change also needs a fresh answer of the directory, which the Helpdesk site asks for in each task.
     /// A read may use an answer that is a few seconds old.
     async fn check_session(
         &self,
-        visit: &Visit,
-        staff: &Staff,
+        visit: &RequestContext,
+        staff: &StaffSession,
         reads: bool,
-    ) -> Result<SessionCheck, Failure> {
+    ) -> Result<SessionCheck, AppError> {
         let ports = &self.app.ports;
         let changes = !reads && !self.route.path.ends_with("/sign-out");
-        let needs_quorum = changes || !WITHOUT_QUORUM.contains(&self.route.path);
+        let needs_quorum = changes || !QUORUM_EXEMPT_PATHS.contains(&self.route.path);
         let state = if needs_quorum { ports.current().await? } else { ports.consensus.local() };
         let config = state.config().filter(|_| !cookies::has_ended(ports, &state, &visit.cookies, staff));
         Ok(match config {
@@ -263,28 +272,28 @@ impl Guard {
     }
 
     /// The session's rights on the Admin site under the present configuration.
-    fn rights(&self, staff: &Staff, check: SessionCheck) -> Result<Rights, Failure> {
+    fn rights(&self, staff: &StaffSession, check: SessionCheck) -> Result<AdminRights, AppError> {
         match self.app.ports.local_config() {
             Some(config) => sign_in::rights_on(&self.app.ports, &config, staff, check),
-            None => Ok(Rights::default()),
+            None => Ok(AdminRights::default()),
         }
     }
 }
 
 /// Records in the audit that a user's roles do not permit an action, and returns the failure to show.
-pub(crate) async fn not_permitted(app: &App, staff: &Staff, what: &str) -> Failure {
+pub(crate) async fn not_permitted(app: &App, staff: &StaffSession, what: &str) -> AppError {
     let note = format!("{what}, by {}", staff.display_name);
     let event = AuditEvent::AccessRefused(staff.site);
     match app.ports.record(staff.actor(), event, Some(staff.subject), &note).await {
-        Ok(()) => Failure::new(ErrorCode::Forbidden).saying("Your role on this site does not allow this."),
+        Ok(()) => AppError::new(ErrorCode::Forbidden).saying("Your role on this site does not allow this."),
         Err(failure) => failure,
     }
 }
 
 /// Responds to a user whose account no longer supports their session, and ends the session on every node.
-async fn signed_out(app: &App, visit: &Visit, staff: &Staff, reads: bool) -> Response {
-    const WHY: &str = "signed in, but no longer in the role, or without its second factor";
-    let ended = cookies::end_session(&app.ports, &visit.cookies, staff, WHY).await;
+async fn signed_out(app: &App, visit: &RequestContext, staff: &StaffSession, reads: bool) -> Response {
+    const DENIAL_REASON: &str = "signed in, but no longer in the role, or without its second factor";
+    let ended = cookies::end_session(&app.ports, &visit.cookies, staff, DENIAL_REASON).await;
     let cookie = cookies::sign_out(staff.site);
     if reads {
         if let Err(failure) = ended {
@@ -294,8 +303,8 @@ async fn signed_out(app: &App, visit: &Visit, staff: &Staff, reads: bool) -> Res
         return go(sign_in_path(staff.site), Some(cookie));
     }
     let event = AuditEvent::SignInRefused(staff.site);
-    let noted = app.ports.record(staff.actor(), event, Some(staff.subject), WHY).await;
-    let failure = noted.err().unwrap_or_else(|| Failure::new(ErrorCode::Unauthenticated));
+    let noted = app.ports.record(staff.actor(), event, Some(staff.subject), DENIAL_REASON).await;
+    let failure = noted.err().unwrap_or_else(|| AppError::new(ErrorCode::Unauthenticated));
     with_cookie(PageError(failure.again(sign_in_path(staff.site))), cookie)
 }
 
@@ -306,19 +315,19 @@ fn with_cookie(answer: impl IntoResponse, cookie: HeaderValue) -> Response {
 }
 
 /// The signed-in user, from the guard before the route.
-pub(crate) fn signed_in(parts: &Parts) -> Result<Staff, Failure> {
-    let staff = parts.extensions.get::<Staff>().cloned();
-    staff.ok_or_else(|| Failure::internal("no staff: the route has no guard"))
+pub(crate) fn signed_in(parts: &Parts) -> Result<StaffSession, AppError> {
+    let staff = parts.extensions.get::<StaffSession>().cloned();
+    staff.ok_or_else(|| AppError::internal("no staff: the route has no guard"))
 }
 
 /// The signed-in user's rights on the Admin site.
-pub(crate) fn rights(parts: &Parts) -> Result<Rights, Failure> {
-    let rights = parts.extensions.get::<Rights>().cloned();
-    rights.ok_or_else(|| Failure::internal("no rights: the route has no guard"))
+pub(crate) fn rights(parts: &Parts) -> Result<AdminRights, AppError> {
+    let rights = parts.extensions.get::<AdminRights>().cloned();
+    rights.ok_or_else(|| AppError::internal("no rights: the route has no guard"))
 }
 
 /// The site that a request is for.
-pub(crate) fn site_of(visit: &Visit) -> Site {
+pub(crate) fn site_of(visit: &RequestContext) -> Site {
     if visit.path.starts_with("/helpdesk/") { Site::Helpdesk } else { Site::Admin }
 }
 
@@ -337,7 +346,7 @@ fn home(site: Site) -> &'static str {
 }
 
 /// Signs out on every node. If that cannot be committed, it still clears the cookie and shows the failure.
-pub(crate) async fn sign_out(app: App, visit: Visit, _: Form, site: Site) -> Response {
+pub(crate) async fn sign_out(app: App, visit: RequestContext, _: FormData, site: Site) -> Response {
     let page = match visit.staff(&app, site) {
         Some(staff) => match cookies::end_session(&app.ports, &visit.cookies, &staff, "signed out").await {
             Ok(()) => openid::signed_out(&app, &visit, &staff).await,

@@ -15,10 +15,10 @@ use ring::digest::{SHA256, digest};
 use std::sync::OnceLock;
 
 /// The `Cache-Control` of a response whose URL depends on its content.
-pub(crate) const IMMUTABLE: &str = "public, max-age=31536000, immutable";
+pub(crate) const CACHE_CONTROL_IMMUTABLE: &str = "public, max-age=31536000, immutable";
 
-const CSS: &str = "text/css; charset=utf-8";
-const SCRIPT: &str = "text/javascript; charset=utf-8";
+const CSS_MIME: &str = "text/css; charset=utf-8";
+const JS_MIME: &str = "text/javascript; charset=utf-8";
 
 struct StaticFile {
     name: &'static str,
@@ -45,25 +45,25 @@ macro_rules! static_file {
     };
 }
 
-static FILES: [StaticFile; 19] = [
-    static_file!("passquorum.css", CSS),
-    static_file!("passquorum.js", SCRIPT),
-    static_file!("rules.js", SCRIPT),
+static STATIC_FILES: [StaticFile; 19] = [
+    static_file!("passquorum.css", CSS_MIME),
+    static_file!("passquorum.js", JS_MIME),
+    static_file!("rules.js", JS_MIME),
     static_file!("rules.wasm", "application/wasm"),
-    static_file!("strength.js", SCRIPT),
-    static_file!("zxcvbn-ts/core.js", SCRIPT),
-    static_file!("zxcvbn-ts/common.js", SCRIPT, "zxcvbn-ts/common-sorted.js"),
-    static_file!("captcha.js", SCRIPT),
-    static_file!("factors.js", SCRIPT),
-    static_file!("keep.js", SCRIPT),
-    static_file!("admin.css", CSS),
-    static_file!("admin.js", SCRIPT),
-    static_file!("forms.js", SCRIPT),
-    static_file!("lists.js", SCRIPT),
-    static_file!("lookup.js", SCRIPT),
-    static_file!("designer.js", SCRIPT),
-    static_file!("reports.css", CSS),
-    static_file!("tour.css", CSS),
+    static_file!("strength.js", JS_MIME),
+    static_file!("zxcvbn-ts/core.js", JS_MIME),
+    static_file!("zxcvbn-ts/common.js", JS_MIME, "zxcvbn-ts/common-sorted.js"),
+    static_file!("captcha.js", JS_MIME),
+    static_file!("factors.js", JS_MIME),
+    static_file!("keep.js", JS_MIME),
+    static_file!("admin.css", CSS_MIME),
+    static_file!("admin.js", JS_MIME),
+    static_file!("forms.js", JS_MIME),
+    static_file!("lists.js", JS_MIME),
+    static_file!("lookup.js", JS_MIME),
+    static_file!("designer.js", JS_MIME),
+    static_file!("reports.css", CSS_MIME),
+    static_file!("tour.css", CSS_MIME),
     static_file!("logo.svg", "image/svg+xml"),
 ];
 
@@ -77,7 +77,7 @@ impl StaticFile {
     fn response(&self, uri: &Uri, request: &HeaderMap) -> Response {
         let caching = match uri.query().and_then(|query| query.strip_prefix("v=")) {
             None => "public, max-age=300",
-            Some(hash) if hash == self.hash() => IMMUTABLE,
+            Some(hash) if hash == self.hash() => CACHE_CONTROL_IMMUTABLE,
             // The page is from a node of another release. This file serves it better than none.
             Some(_) => "no-store",
         };
@@ -103,13 +103,13 @@ impl StaticFile {
 
 /// The URL by which pages name a file.
 pub(crate) fn url(name: &str) -> String {
-    let hash = FILES.iter().find(|file| file.name == name).map(StaticFile::hash).unwrap_or_default();
+    let hash = STATIC_FILES.iter().find(|file| file.name == name).map(StaticFile::hash).unwrap_or_default();
     format!("/static/{name}?v={hash}")
 }
 
 /// The files that need no realm.
 pub fn built_in<S: Clone + Send + Sync + 'static>() -> Router<S> {
-    FILES.iter().fold(Router::new(), |router, file: &'static StaticFile| {
+    STATIC_FILES.iter().fold(Router::new(), |router, file: &'static StaticFile| {
         let serve = move |uri: Uri, request: HeaderMap| async move { file.response(&uri, &request) };
         router.route(&format!("/static/{}", file.name), get(serve))
     })

@@ -9,11 +9,11 @@ pub(crate) mod navigation;
 pub(crate) mod qr_code;
 
 use crate::extract::entry_point::EntryPoint;
-use crate::extract::{Visit, cookies};
+use crate::extract::{RequestContext, cookies};
 use crate::page_error::{self, PageError};
 use crate::static_files;
-use crate::view::branding::Branding;
-use crate::view::navigation::{MenuSection, Shortcut, SiteMap};
+use crate::view::branding::BrandingView;
+use crate::view::navigation::{MenuSection, ShortcutLink, SiteMap};
 use askama::Template;
 use axum::Extension;
 use axum::response::{Html, IntoResponse, Response};
@@ -22,19 +22,19 @@ use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::failure::problems::Problems;
-use passquorum_sites_engine::locale::{Key, Message, Texts, Value, text};
-use passquorum_sites_engine::staff::permission::Rights;
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::error::field_errors::FieldErrors;
+use passquorum_sites_engine::locale::{Message, MessageArg, MessageKey, Texts, text};
+use passquorum_sites_engine::staff::permission::AdminRights;
 use passquorum_sites_engine::visitor::csrf;
 
 /// What the shell of a page shows; every page template has it as its field `page`.
-pub(crate) struct Page {
+pub(crate) struct PageLayout {
     pub(crate) site: Site,
     door: EntryPoint,
     pub(crate) title: String,
     pub(crate) organisation: String,
-    pub(crate) branding: Branding,
+    pub(crate) branding: BrandingView,
     /// Whether one logon name can belong to two accounts.
     pub(crate) has_several_domains: bool,
     pub(crate) node: String,
@@ -50,12 +50,12 @@ pub(crate) struct Page {
     /// What the browser loads on reload and *Back*, if the page answers a form.
     pub(crate) address: Option<String>,
     /// Set if the page is a preview, on which nothing can be submitted.
-    pub(crate) preview: Option<Preview>,
+    pub(crate) preview: Option<PreviewBar>,
     /// The user's rights on the Admin site.
-    pub(crate) rights: Rights,
+    pub(crate) rights: AdminRights,
     /// The other pages of that site.
     map: Option<&'static SiteMap>,
-    shortcuts: Vec<Shortcut>,
+    shortcuts: Vec<ShortcutLink>,
 }
 
 /// A language that the visitor may choose.
@@ -70,7 +70,7 @@ pub(crate) struct LanguageChoice {
 }
 
 /// The bar above a previewed page: its number among the pages, and the form that leads to the others.
-pub(crate) struct Preview {
+pub(crate) struct PreviewBar {
     pub(crate) action: String,
     pub(crate) csrf: String,
     /// The hidden fields that each button sends.
@@ -83,32 +83,37 @@ pub(crate) struct Preview {
     pub(crate) later: Option<String>,
 }
 
-impl Page {
+impl PageLayout {
     /// Turns the page into a preview under this bar.
-    pub(crate) fn under(self, preview: Preview) -> Self {
+    pub(crate) fn under(self, preview: PreviewBar) -> Self {
         Self { preview: Some(preview), ..self }
     }
 
     /// The shell of a page for this visit.
     pub(crate) fn new(
         app: &App,
-        visit: &Visit,
+        visit: &RequestContext,
         site: Site,
         title: impl Into<Message>,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, AppError> {
         let csrf = csrf::token(&app.ports, visit.browser)?;
         Ok(Self::with_token(app, visit, site, title, csrf))
     }
 
     /// The shell of a page without forms: a node that does not hold the realm key can show it too.
-    pub(crate) fn without_forms(app: &App, visit: &Visit, site: Site, title: impl Into<Message>) -> Self {
+    pub(crate) fn without_forms(
+        app: &App,
+        visit: &RequestContext,
+        site: Site,
+        title: impl Into<Message>,
+    ) -> Self {
         Self::with_token(app, visit, site, title, String::new())
     }
 
     /// The shell of a page whose forms carry this token.
     pub(crate) fn with_token(
         app: &App,
-        visit: &Visit,
+        visit: &RequestContext,
         site: Site,
         title: impl Into<Message>,
         csrf: String,
@@ -120,7 +125,7 @@ impl Page {
             .flatten()
             .map(|staff| app.ports.personal_data().display_name(&staff.display_name).into_owned());
         let organisation = app.ports.organisation();
-        let branding = Branding::of(app.ports.local_config().as_deref());
+        let branding = BrandingView::of(app.ports.local_config().as_deref());
         let node = app.settings.node_name.clone();
         let node_id = app.ports.consensus.node();
         let door = EntryPoint::of(&visit.path);
@@ -140,14 +145,14 @@ impl Page {
             texts,
             address: None,
             preview: None,
-            rights: Rights::default(),
+            rights: AdminRights::default(),
             map: None,
             shortcuts: Vec::new(),
         }
     }
 
     /// The same page for a user with these rights on a site.
-    pub(crate) fn for_rights(self, rights: Rights, map: &'static SiteMap) -> Self {
+    pub(crate) fn for_rights(self, rights: AdminRights, map: &'static SiteMap) -> Self {
         Self { rights, map: Some(map), ..self }
     }
 
@@ -156,12 +161,12 @@ impl Page {
     }
 
     /// Adds those shortcuts that the user may follow.
-    pub(crate) fn with_shortcuts(mut self, shortcuts: Vec<Shortcut>) -> Self {
+    pub(crate) fn with_shortcuts(mut self, shortcuts: Vec<ShortcutLink>) -> Self {
         self.shortcuts = shortcuts.into_iter().filter(|shortcut| self.opens(&shortcut.address)).collect();
         self
     }
 
-    pub(crate) fn shortcut_groups(&self) -> Vec<&[Shortcut]> {
+    pub(crate) fn shortcut_groups(&self) -> Vec<&[ShortcutLink]> {
         self.shortcuts.chunk_by(|one, next| one.group == next.group).collect()
     }
 
@@ -212,8 +217,8 @@ impl Page {
     }
 
     /// A text of the catalogue with one placeholder filled in.
-    pub(crate) fn with(&self, key: &'static str, name: &'static str, value: impl Into<Value>) -> String {
-        self.texts.say(&Key(key).with(name, value))
+    pub(crate) fn with(&self, key: &'static str, name: &'static str, value: impl Into<MessageArg>) -> String {
+        self.texts.say(&MessageKey(key).with(name, value))
     }
 
     /// A message in the page's language.
@@ -222,7 +227,7 @@ impl Page {
     }
 
     /// What the user can do about a failure.
-    pub(crate) fn remedy(&self, failure: &Failure) -> String {
+    pub(crate) fn remedy(&self, failure: &AppError) -> String {
         self.say(&failure.remedy(self.site))
     }
 
@@ -268,7 +273,7 @@ impl Page {
 }
 
 /// The languages to offer for this page. Empty if the page is not translated.
-fn offers(app: &App, visit: &Visit, texts: &Texts) -> Vec<LanguageChoice> {
+fn offers(app: &App, visit: &RequestContext, texts: &Texts) -> Vec<LanguageChoice> {
     if !visit.has_languages() {
         return Vec::new();
     }
@@ -283,22 +288,23 @@ fn offers(app: &App, visit: &Visit, texts: &Texts) -> Vec<LanguageChoice> {
 }
 
 /// The start of the tag by which a page for a new password loads the rules. Users' text cannot contain it, since it is escaped.
-const RULES_SCRIPT: &str = r#"<script type="module" src="/static/rules.js?"#;
+const RULES_SCRIPT_TAG: &str = r#"<script type="module" src="/static/rules.js?"#;
 
 /// The same for a page that shows a logo as a `data:` URL.
-const LOGO_PREVIEW: &str = "<img data-preview ";
+const LOGO_PREVIEW_TAG: &str = "<img data-preview ";
 
 /// Marks the response of a page that needs more than the usual Content Security Policy allows.
 #[derive(Clone, Copy)]
-pub(crate) enum PolicyException {
+pub(crate) enum CspException {
     WebAssembly,
     InlineImages,
 }
 
 /// Renders a page.
 pub(crate) fn render(template: &impl Template) -> Result<Response, PageError> {
-    let html = template.render().map_err(Failure::internal)?;
-    let marks = [(RULES_SCRIPT, PolicyException::WebAssembly), (LOGO_PREVIEW, PolicyException::InlineImages)];
+    let html = template.render().map_err(AppError::internal)?;
+    let marks =
+        [(RULES_SCRIPT_TAG, CspException::WebAssembly), (LOGO_PREVIEW_TAG, CspException::InlineImages)];
     let exception = marks.into_iter().find(|(mark, _)| html.contains(mark));
     Ok((exception.map(|(_, exception)| Extension(exception)), Html(html)).into_response())
 }
@@ -311,7 +317,7 @@ pub(crate) fn render_as(status: StatusCode, template: &impl Template) -> Result<
 }
 
 /// The status of a form's page: 422 if it has problems, or else 200.
-pub(crate) fn status_with(problems: &Problems) -> StatusCode {
+pub(crate) fn status_with(problems: &FieldErrors) -> StatusCode {
     if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY }
 }
 
@@ -323,7 +329,7 @@ pub(crate) fn go(path: &'static str, cookie: Option<HeaderValue>) -> Response {
 /// Like [`go`], for a URL that is built at run time.
 pub(crate) fn go_to(address: &str, cookie: Option<HeaderValue>) -> Response {
     let Ok(address) = HeaderValue::try_from(address) else {
-        return PageError(Failure::internal("an address that no header can hold")).into_response();
+        return PageError(AppError::internal("an address that no header can hold")).into_response();
     };
     let mut response = StatusCode::SEE_OTHER.into_response();
     response.headers_mut().insert(header::LOCATION, address);
@@ -336,7 +342,7 @@ pub(crate) fn go_to(address: &str, cookie: Option<HeaderValue>) -> Response {
 #[derive(Template)]
 #[template(path = "layout/failure.html")]
 struct FailurePage<'p> {
-    page: Page,
+    page: PageLayout,
     what: String,
     remedy: Option<String>,
     code: &'p str,
@@ -346,13 +352,13 @@ struct FailurePage<'p> {
 }
 
 /// The page for a failure. It needs no key and no quorum.
-pub(crate) fn failure_page(app: &App, visit: &Visit, failure: &Failure) -> Response {
+pub(crate) fn failure_page(app: &App, visit: &RequestContext, failure: &AppError) -> Response {
     let site = match visit.path.as_str() {
         path if path.starts_with("/admin") => Site::Admin,
         path if path.starts_with("/helpdesk") => Site::Helpdesk,
         _ => Site::SelfService,
     };
-    let page = Page::without_forms(app, visit, site, text::failure_title(failure.code));
+    let page = PageLayout::without_forms(app, visit, site, text::failure_title(failure.code));
     let until = |until: Timestamp| page.say(&text::lock_ends(until, app.ports.now()));
     let what = page.say(&failure.what());
     // The engine returns its messages translated, so there is no key to compare.

@@ -8,7 +8,7 @@
 #![allow(clippy::print_stdout, reason = "its output is its purpose")]
 
 use passquorum_storage::StoreError;
-use passquorum_storage::engine::{Batch, Durability, Engine, JournalEngine, SledEngine, Visit};
+use passquorum_storage::engine::{Durability, JournalEngine, KvEngine, ScanVisitor, SledEngine, WriteBatch};
 use std::error::Error;
 use std::fmt;
 use std::fs::File;
@@ -35,7 +35,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     for entries in [1, 16, 64] {
         let folder = tempfile::tempdir_in(&directory)?;
         let [journal, sled] = ["journal", "sled"].map(|name| folder.path().join(name));
-        let floor: Arc<dyn Engine> = Arc::new(Floor::create(&folder.path().join("floor"))?);
+        let floor: Arc<dyn KvEngine> = Arc::new(Floor::create(&folder.path().join("floor"))?);
         let lock = Arc::new(File::create(folder.path().join("lock"))?);
         let mut runs = [
             Run::new("floor", folder.path(), floor, entries),
@@ -66,7 +66,7 @@ fn failed(error: impl fmt::Display) -> StoreError {
 struct Run {
     name: &'static str,
     path: PathBuf,
-    engine: Arc<dyn Engine>,
+    engine: Arc<dyn KvEngine>,
     entries: u64,
     next: u64,
     first: u64,
@@ -76,7 +76,7 @@ struct Run {
 }
 
 impl Run {
-    fn new(name: &'static str, path: &Path, engine: Arc<dyn Engine>, entries: u64) -> Self {
+    fn new(name: &'static str, path: &Path, engine: Arc<dyn KvEngine>, entries: u64) -> Self {
         let latencies = Vec::new();
         let elapsed = Duration::ZERO;
         Self {
@@ -96,7 +96,7 @@ impl Run {
         let begin = Instant::now();
         let ticks = cpu_ticks()?;
         while begin.elapsed() < length {
-            let mut batch = Batch::default();
+            let mut batch = WriteBatch::default();
             for index in self.next..self.next + self.entries {
                 batch.put(index.to_be_bytes(), vec![b'.'; ENTRY]);
             }
@@ -105,7 +105,7 @@ impl Run {
             self.engine.write(batch, Durability::Synced)?;
             self.latencies.push(begun.elapsed());
             while self.next - self.first > KEPT + PURGED {
-                let mut purge = Batch::default();
+                let mut purge = WriteBatch::default();
                 purge.delete_range(self.first.to_be_bytes(), (self.first + PURGED).to_be_bytes());
                 self.engine.write(purge, Durability::Buffered)?;
                 self.first += PURGED;
@@ -174,8 +174,8 @@ impl Floor {
     }
 }
 
-impl Engine for Floor {
-    fn write(&self, batch: Batch, durability: Durability) -> Result<(), StoreError> {
+impl KvEngine for Floor {
+    fn write(&self, batch: WriteBatch, durability: Durability) -> Result<(), StoreError> {
         let mut bytes = Vec::new();
         for (key, value) in batch.changes {
             bytes.extend(key);
@@ -194,7 +194,7 @@ impl Engine for Floor {
         Ok(None)
     }
 
-    fn scan(&self, _: &[u8], _: &[u8], _: Visit<'_>) -> Result<(), StoreError> {
+    fn scan(&self, _: &[u8], _: &[u8], _: ScanVisitor<'_>) -> Result<(), StoreError> {
         Ok(())
     }
 }

@@ -11,37 +11,40 @@ use serde::de::DeserializeOwned;
 use thiserror::Error;
 
 /// The largest payload in bytes. A greater length is refused before any memory is allocated.
-pub const MAX_PAYLOAD: usize = 16 << 20;
+pub const MAX_PAYLOAD_BYTES: usize = 16 << 20;
 /// Bytes that the envelope adds to a payload.
-pub const OVERHEAD: usize = HEADER + CHECKSUM;
+pub const ENVELOPE_OVERHEAD: usize = HEADER_LEN + CHECKSUM_LEN;
 
 const MAGIC: u16 = 0x5051;
-const FORMAT: u8 = 1;
+const FORMAT_VERSION: u8 = 1;
 const FLAGS: u8 = 0;
-const HEADER: usize = 12;
-const CHECKSUM: usize = 4;
-const LENGTH_AT: usize = 8;
+const HEADER_LEN: usize = 12;
+const CHECKSUM_LEN: usize = 4;
+const LENGTH_OFFSET: usize = 8;
 
-const CONFIG: Configuration<bincode::config::LittleEndian, bincode::config::Varint, Limit<MAX_PAYLOAD>> =
-    bincode::config::standard().with_limit::<MAX_PAYLOAD>();
+const BINCODE_CONFIG: Configuration<
+    bincode::config::LittleEndian,
+    bincode::config::Varint,
+    Limit<MAX_PAYLOAD_BYTES>,
+> = bincode::config::standard().with_limit::<MAX_PAYLOAD_BYTES>();
 
 /// The kind of a payload and the version of its type. This crate uses the identifiers 1 to 99; other crates use 100 and
 /// above.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Kind {
+pub struct PayloadKind {
     pub id: u16,
     /// The version of the type, counted from 1.
     pub version: u16,
 }
 
-impl Kind {
+impl PayloadKind {
     #[must_use]
     pub const fn new(id: u16, version: u16) -> Self {
         Self { id, version }
     }
 }
 
-impl std::fmt::Display for Kind {
+impl std::fmt::Display for PayloadKind {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "kind {} version {}", self.id, self.version)
     }
@@ -50,8 +53,8 @@ impl std::fmt::Display for Kind {
 /// Why bytes could not be decoded, or a value could not be encoded.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum CodecError {
-    /// The value is larger than [`MAX_PAYLOAD`].
-    #[error("a payload of {size} bytes is over the limit of {MAX_PAYLOAD}")]
+    /// The value is larger than [`MAX_PAYLOAD_BYTES`].
+    #[error("a payload of {size} bytes is over the limit of {MAX_PAYLOAD_BYTES}")]
     TooLarge { size: u64 },
     /// There are fewer bytes than the envelope announces.
     #[error("{have} bytes of an envelope of {need}")]
@@ -70,10 +73,10 @@ pub enum CodecError {
     UnknownFlags { found: u8 },
     /// The envelope contains another kind of value.
     #[error("expected {expected}, found {found}")]
-    WrongKind { expected: Kind, found: Kind },
+    WrongKind { expected: PayloadKind, found: PayloadKind },
     /// The envelope contains the right kind in an unknown version.
     #[error("expected {expected}, found version {}; another release may have written it", found.version)]
-    UnknownVersion { expected: Kind, found: Kind },
+    UnknownVersion { expected: PayloadKind, found: PayloadKind },
     /// The checksum does not match: the bytes are damaged.
     #[error("checksum {computed:#010x} where {stored:#010x} is stored: the bytes are damaged")]
     Checksum {
@@ -83,11 +86,11 @@ pub enum CodecError {
         stored: u32,
     },
     #[error("{kind} cannot be encoded: {reason}")]
-    Encode { kind: Kind, reason: String },
+    Encode { kind: PayloadKind, reason: String },
     /// The payload is intact, but is no value of the type.
     #[error("{kind} cannot be decoded: {reason}")]
     Decode {
-        kind: Kind,
+        kind: PayloadKind,
         /// The reason from bincode. It never contains the data.
         reason: String,
     },
@@ -96,23 +99,23 @@ pub enum CodecError {
 /// Encodes `value` in an envelope.
 ///
 /// # Errors
-/// [`CodecError::TooLarge`] above [`MAX_PAYLOAD`]; [`CodecError::Encode`] if serialization fails.
-pub fn encode<T: Serialize + ?Sized>(kind: Kind, value: &T) -> Result<Vec<u8>, CodecError> {
+/// [`CodecError::TooLarge`] above [`MAX_PAYLOAD_BYTES`]; [`CodecError::Encode`] if serialization fails.
+pub fn encode<T: Serialize + ?Sized>(kind: PayloadKind, value: &T) -> Result<Vec<u8>, CodecError> {
     let mut bytes = Vec::with_capacity(256);
     bytes.extend_from_slice(&MAGIC.to_be_bytes());
-    bytes.push(FORMAT);
+    bytes.push(FORMAT_VERSION);
     bytes.extend_from_slice(&kind.id.to_be_bytes());
     bytes.extend_from_slice(&kind.version.to_be_bytes());
     bytes.push(FLAGS);
-    bytes.extend_from_slice(&[0; HEADER - LENGTH_AT]);
-    bincode::serde::encode_into_std_write(value, &mut bytes, CONFIG)
+    bytes.extend_from_slice(&[0; HEADER_LEN - LENGTH_OFFSET]);
+    bincode::serde::encode_into_std_write(value, &mut bytes, BINCODE_CONFIG)
         .map_err(|e| CodecError::Encode { kind, reason: e.to_string() })?;
-    let size = bytes.len().saturating_sub(HEADER);
+    let size = bytes.len().saturating_sub(HEADER_LEN);
     let length = match u32::try_from(size) {
-        Ok(length) if size <= MAX_PAYLOAD => length,
+        Ok(length) if size <= MAX_PAYLOAD_BYTES => length,
         _ => return Err(CodecError::TooLarge { size: size as u64 }),
     };
-    if let Some(field) = bytes.get_mut(LENGTH_AT..HEADER) {
+    if let Some(field) = bytes.get_mut(LENGTH_OFFSET..HEADER_LEN) {
         field.copy_from_slice(&length.to_be_bytes());
     }
     let checksum = crc32c::crc32c(&bytes);
@@ -124,7 +127,7 @@ pub fn encode<T: Serialize + ?Sized>(kind: Kind, value: &T) -> Result<Vec<u8>, C
 ///
 /// # Errors
 /// Each possible defect of the bytes has its own [`CodecError`].
-pub fn decode<T: DeserializeOwned>(kind: Kind, bytes: &[u8]) -> Result<T, CodecError> {
+pub fn decode<T: DeserializeOwned>(kind: PayloadKind, bytes: &[u8]) -> Result<T, CodecError> {
     let (found, payload) = open(bytes)?;
     if found.id != kind.id {
         return Err(CodecError::WrongKind { expected: kind, found });
@@ -132,7 +135,7 @@ pub fn decode<T: DeserializeOwned>(kind: Kind, bytes: &[u8]) -> Result<T, CodecE
     if found.version != kind.version {
         return Err(CodecError::UnknownVersion { expected: kind, found });
     }
-    let (value, used) = bincode::serde::decode_from_slice(payload, CONFIG)
+    let (value, used) = bincode::serde::decode_from_slice(payload, BINCODE_CONFIG)
         .map_err(|e| CodecError::Decode { kind, reason: e.to_string() })?;
     match payload.len().saturating_sub(used) {
         0 => Ok(value),
@@ -144,16 +147,16 @@ pub fn decode<T: DeserializeOwned>(kind: Kind, bytes: &[u8]) -> Result<T, CodecE
 ///
 /// # Errors
 /// As [`decode`], without the kind.
-pub fn open(bytes: &[u8]) -> Result<(Kind, &[u8]), CodecError> {
+pub fn open(bytes: &[u8]) -> Result<(PayloadKind, &[u8]), CodecError> {
     let (header, rest) = bytes
-        .split_first_chunk::<HEADER>()
-        .ok_or(CodecError::Truncated { have: bytes.len(), need: OVERHEAD })?;
+        .split_first_chunk::<HEADER_LEN>()
+        .ok_or(CodecError::Truncated { have: bytes.len(), need: ENVELOPE_OVERHEAD })?;
     let [m0, m1, format, k0, k1, v0, v1, flags, l0, l1, l2, l3] = *header;
     let magic = u16::from_be_bytes([m0, m1]);
     if magic != MAGIC {
         return Err(CodecError::NotAnEnvelope { found: magic });
     }
-    if format != FORMAT {
+    if format != FORMAT_VERSION {
         return Err(CodecError::UnknownFormat { found: format });
     }
     if flags != FLAGS {
@@ -161,14 +164,14 @@ pub fn open(bytes: &[u8]) -> Result<(Kind, &[u8]), CodecError> {
     }
     let length = u32::from_be_bytes([l0, l1, l2, l3]);
     let size = length as usize;
-    if size > MAX_PAYLOAD {
+    if size > MAX_PAYLOAD_BYTES {
         return Err(CodecError::TooLarge { size: length.into() });
     }
-    let need = size + OVERHEAD;
+    let need = size + ENVELOPE_OVERHEAD;
     let (payload, rest) =
         rest.split_at_checked(size).ok_or(CodecError::Truncated { have: bytes.len(), need })?;
     let (stored, rest) =
-        rest.split_first_chunk::<CHECKSUM>().ok_or(CodecError::Truncated { have: bytes.len(), need })?;
+        rest.split_first_chunk::<CHECKSUM_LEN>().ok_or(CodecError::Truncated { have: bytes.len(), need })?;
     if !rest.is_empty() {
         return Err(CodecError::TrailingBytes { extra: rest.len() });
     }
@@ -177,7 +180,7 @@ pub fn open(bytes: &[u8]) -> Result<(Kind, &[u8]), CodecError> {
     if computed != stored {
         return Err(CodecError::Checksum { computed, stored });
     }
-    Ok((Kind::new(u16::from_be_bytes([k0, k1]), u16::from_be_bytes([v0, v1])), payload))
+    Ok((PayloadKind::new(u16::from_be_bytes([k0, k1]), u16::from_be_bytes([v0, v1])), payload))
 }
 
 #[cfg(test)]
@@ -185,7 +188,7 @@ mod tests {
     use super::*;
     use proptest::prelude::*;
 
-    const NOTE: Kind = Kind::new(900, 3);
+    const NOTE: PayloadKind = PayloadKind::new(900, 3);
 
     #[test]
     fn the_bytes_of_an_envelope_are_fixed() {
@@ -201,7 +204,7 @@ mod tests {
         let with = |at: usize, value: u8| {
             let mut bytes = good.clone();
             bytes[at] = value;
-            let body = bytes.len() - CHECKSUM;
+            let body = bytes.len() - CHECKSUM_LEN;
             let checksum = crc32c::crc32c(&bytes[..body]).to_be_bytes();
             bytes[body..].copy_from_slice(&checksum);
             decode::<u8>(NOTE, &bytes).unwrap_err()
@@ -216,7 +219,7 @@ mod tests {
         assert_eq!(with(11, 0), CodecError::TrailingBytes { extra: 1 });
 
         let mut damaged = good.clone();
-        damaged[HEADER] ^= 0x10;
+        damaged[HEADER_LEN] ^= 0x10;
         assert!(matches!(decode::<u8>(NOTE, &damaged), Err(CodecError::Checksum { .. })));
         let mut longer = good.clone();
         longer.push(0);
@@ -234,7 +237,7 @@ mod tests {
 
     #[test]
     fn a_payload_over_the_limit_is_refused() {
-        let large = "x".repeat(MAX_PAYLOAD + 1);
+        let large = "x".repeat(MAX_PAYLOAD_BYTES + 1);
         assert!(matches!(encode(NOTE, &large), Err(CodecError::TooLarge { .. })));
     }
 

@@ -12,24 +12,24 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use crate::error::StoreError;
 
 /// The version of a new directory.
-pub const FIRST: u32 = 1;
+pub const INITIAL_VERSION: u32 = 1;
 /// The newest version that this release reads.
-pub const NEWEST: u32 = 9;
-const WORDS: &str = "passquorum storage format ";
+pub const MAX_VERSION: u32 = 9;
+const VERSION_PREFIX: &str = "passquorum storage format ";
 pub(crate) const JOURNAL_FOLDER: &str = "log";
 pub(crate) const SLED_FOLDER: &str = "raft";
 
 /// The version of one directory. A disk in memory has no file for it.
 #[derive(Debug)]
-pub(crate) struct Format {
+pub(crate) struct StorageFormat {
     directory: Option<PathBuf>,
     version: AtomicU32,
 }
 
-impl Format {
+impl StorageFormat {
     #[cfg(feature = "testing")]
     pub(crate) fn memory() -> Self {
-        Self { directory: None, version: AtomicU32::new(FIRST) }
+        Self { directory: None, version: AtomicU32::new(INITIAL_VERSION) }
     }
 
     /// Checks the version of a directory. In a new directory, writes the version before any other file.
@@ -41,8 +41,8 @@ impl Format {
         } else if has_log(directory)? {
             return Err(StoreError::corrupt("data directory", format!("{} is missing", path.display())));
         } else {
-            write(directory, FIRST)?;
-            FIRST
+            write(directory, INITIAL_VERSION)?;
+            INITIAL_VERSION
         };
         Ok(Self { directory: Some(directory.to_owned()), version: AtomicU32::new(version) })
     }
@@ -72,11 +72,11 @@ pub(crate) fn has_log(directory: &Path) -> Result<bool, StoreError> {
 
 fn read(path: &Path, directory: &Path) -> Result<u32, StoreError> {
     let text = std::fs::read_to_string(path).map_err(StoreError::io("read", path))?;
-    let found = text.trim_end().strip_prefix(WORDS).and_then(|number| number.parse().ok());
+    let found = text.trim_end().strip_prefix(VERSION_PREFIX).and_then(|number| number.parse().ok());
     match found {
-        Some(found) if (FIRST..=NEWEST).contains(&found) => Ok(found),
-        Some(found) if found > NEWEST => {
-            Err(StoreError::FormatTooNew { path: directory.to_owned(), found, supported: NEWEST })
+        Some(found) if (INITIAL_VERSION..=MAX_VERSION).contains(&found) => Ok(found),
+        Some(found) if found > MAX_VERSION => {
+            Err(StoreError::FormatTooNew { path: directory.to_owned(), found, supported: MAX_VERSION })
         }
         _ => Err(StoreError::corrupt("data directory", format!("{} is not readable", path.display()))),
     }
@@ -87,7 +87,7 @@ fn write(directory: &Path, version: u32) -> Result<(), StoreError> {
     let unfinished = directory.join("FORMAT.part");
     File::create(&unfinished)
         .and_then(|mut file| {
-            writeln!(file, "{WORDS}{version}")?;
+            writeln!(file, "{VERSION_PREFIX}{version}")?;
             file.sync_all()
         })
         .map_err(StoreError::io("write", &unfinished))?;

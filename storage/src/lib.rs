@@ -16,6 +16,7 @@
 //!
 //! This crate knows bytes and openraft's storage traits. It must not know the domain, the network, time or randomness.
 
+mod blocking;
 pub mod codec;
 pub mod digest;
 pub mod engine;
@@ -25,8 +26,6 @@ pub mod format;
 #[doc(hidden)]
 pub mod fuzzing;
 pub mod log;
-pub mod machine;
-mod off_task;
 #[cfg(feature = "planted")]
 pub mod planted;
 #[cfg(not(feature = "planted"))]
@@ -34,20 +33,21 @@ mod planted;
 pub mod records;
 pub mod snapshot;
 pub mod state;
+pub mod state_machine;
 pub mod store;
 
-pub use codec::{CodecError, Kind, decode, encode};
+pub use codec::{CodecError, PayloadKind, decode, encode};
 pub use digest::CellsDigest;
 pub use engine::{Durability, EngineKind, EngineProbe};
 pub use error::StoreError;
-pub use log::{Durable, LogStore};
-pub use machine::{Machine, MachineError, Position};
-pub use records::Records;
+pub use log::{DurabilityWatch, LogStore};
+pub use records::MemberRecords;
 pub use snapshot::SnapshotBody;
-pub use state::{Published, StateStore};
+pub use state::{PublishedState, StateStore};
+pub use state_machine::{CommandPosition, StateMachine, StateMachineError};
 #[cfg(feature = "testing")]
 pub use store::MemoryDisk;
-pub use store::Store;
+pub use store::RaftStore;
 
 use openraft::{Entry, RaftTypeConfig};
 

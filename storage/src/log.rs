@@ -1,4 +1,4 @@
-//! The Raft log and the vote, stored in an [`Engine`].
+//! The Raft log and the vote, stored in an [`KvEngine`].
 //!
 //! `append` encodes the entries, a single writer writes them, and readers get new entries from memory. This module must
 //! not know the meaning of a command.
@@ -6,7 +6,7 @@
 //! A leader writes its log and replicates it at the same time: its own proposals count as appended as soon as they are
 //! queued and readable. Five rules make this safe:
 //! 1. A node applies an entry, and answers its caller, only when the entry is durable on its own disk: the state waits
-//!    for [`Durable`].
+//!    for [`DurabilityWatch`].
 //! 2. Followers never learn of a commit beyond the leader's durable entries. The code that replicates this log ensures
 //!    it.
 //! 3. A vote goes through the same queue as the entries, and the node waits until it is durable. So before a node takes
@@ -37,30 +37,30 @@ use openraft::{
 };
 use tokio::sync::oneshot;
 
-use crate::engine::{Engine, EngineProbe, Pair};
+use crate::engine::{EngineProbe, KeyValue, KvEngine};
 use crate::error::StoreError;
-use crate::records::Records;
+use crate::records::MemberRecords;
 use crate::{RaftConfig, codec};
-use batch_writer::Operation;
-pub use durable::Durable;
-use log_cache::Shared;
-use writer::Writer;
+use batch_writer::LogOperation;
+pub use durable::DurabilityWatch;
+use log_cache::SharedLog;
+use writer::LogWriter;
 
 /// The most encoded bytes of one read for replication, except for a single larger entry. openraft gives up an append
 /// after one heartbeat (150 ms) and repeats it. A link of 10 Mbit/s transfers about this much in that time.
-const REPLICATION_BYTES: usize = 128 << 10;
+const MAX_REPLICATION_BYTES: usize = 128 << 10;
 
 /// The log of one member. Dropping it writes all queued operations and ends the writer.
 pub struct LogStore<C: RaftConfig> {
-    writer: Writer<C>,
-    shared: Arc<Shared<C>>,
+    writer: LogWriter<C>,
+    shared: Arc<SharedLog<C>>,
     /// The last purge with its record, until the writer gets it.
     purge: Option<(LogId<u64>, Vec<u8>)>,
 }
 
 /// Entries that are encoded and readable, but not yet written.
-struct Accepted {
-    pairs: Vec<Pair>,
+struct EncodedEntries {
+    pairs: Vec<KeyValue>,
     bytes: usize,
     /// The last entry of the log, including these entries.
     last: Option<LogId<u64>>,
@@ -70,7 +70,7 @@ struct Accepted {
 
 /// Reads the log. Each replication stream has its own reader.
 pub struct LogReader<C: RaftConfig> {
-    shared: Arc<Shared<C>>,
+    shared: Arc<SharedLog<C>>,
 }
 
 impl<C: RaftConfig> LogStore<C> {
@@ -78,18 +78,18 @@ impl<C: RaftConfig> LogStore<C> {
     ///
     /// # Errors
     /// [`StoreError::Corrupt`] if an entry is missing or damaged.
-    pub fn threaded(engine: Arc<dyn Engine>) -> Result<Self, StoreError> {
-        let shared = Arc::new(Shared::open(engine)?);
-        Ok(Self { writer: Writer::thread(Arc::clone(&shared))?, shared, purge: None })
+    pub fn threaded(engine: Arc<dyn KvEngine>) -> Result<Self, StoreError> {
+        let shared = Arc::new(SharedLog::open(engine)?);
+        Ok(Self { writer: LogWriter::thread(Arc::clone(&shared))?, shared, purge: None })
     }
 
     /// Opens the log without a thread, for an engine that never blocks.
     ///
     /// # Errors
     /// As [`LogStore::threaded`].
-    pub fn inline(engine: Arc<dyn Engine>) -> Result<Self, StoreError> {
-        let shared = Arc::new(Shared::open(engine)?);
-        Ok(Self { writer: Writer::inline(Arc::clone(&shared)), shared, purge: None })
+    pub fn inline(engine: Arc<dyn KvEngine>) -> Result<Self, StoreError> {
+        let shared = Arc::new(SharedLog::open(engine)?);
+        Ok(Self { writer: LogWriter::inline(Arc::clone(&shared)), shared, purge: None })
     }
 
     #[must_use]
@@ -116,20 +116,20 @@ impl<C: RaftConfig> LogStore<C> {
 
     /// Follows how far the log is durable.
     #[must_use]
-    pub fn durable(&self) -> Durable {
-        Durable::new(self.shared.progress.subscribe())
+    pub fn durable(&self) -> DurabilityWatch {
+        DurabilityWatch::new(self.shared.progress.subscribe())
     }
 
     /// The records that the member stores beside its log.
     #[must_use]
-    pub fn records(&self) -> Records {
-        Records::new(Arc::clone(&self.shared.engine))
+    pub fn records(&self) -> MemberRecords {
+        MemberRecords::new(Arc::clone(&self.shared.engine))
     }
 
     /// Submits an operation, after the pending purge.
-    fn submit(&mut self, operation: Operation<C>) -> Result<(), StoreError> {
+    fn submit(&mut self, operation: LogOperation<C>) -> Result<(), StoreError> {
         if let Some((upto, bytes)) = self.purge.take() {
-            self.writer.submit(Operation::Purge { upto, bytes })?;
+            self.writer.submit(LogOperation::Purge { upto, bytes })?;
         }
         self.writer.submit(operation)
     }
@@ -137,7 +137,7 @@ impl<C: RaftConfig> LogStore<C> {
     /// Submits an operation and waits until it is durable.
     async fn submit_and_wait(
         &mut self,
-        operation: impl FnOnce(batch_writer::Done) -> Operation<C>,
+        operation: impl FnOnce(batch_writer::CompletionSender) -> LogOperation<C>,
     ) -> Result<(), StoreError> {
         let (done, waiting) = oneshot::channel();
         self.submit(operation(done))?;
@@ -146,7 +146,7 @@ impl<C: RaftConfig> LogStore<C> {
 
     /// Encodes the entries and makes them readable. If one of them cannot be stored, nothing changes. Skips entries
     /// that are already purged, since a snapshot contains them.
-    fn accept(&self, entries: impl IntoIterator<Item = Entry<C>>) -> Result<Accepted, StoreError> {
+    fn accept(&self, entries: impl IntoIterator<Item = Entry<C>>) -> Result<EncodedEntries, StoreError> {
         let mut pairs = Vec::new();
         let mut accepted = Vec::new();
         let mut bytes = 0;
@@ -170,7 +170,7 @@ impl<C: RaftConfig> LogStore<C> {
         }
         let last = cache.last;
         self.shared.ends_at(last);
-        Ok(Accepted { pairs, bytes, last, own })
+        Ok(EncodedEntries { pairs, bytes, last, own })
     }
 
     /// Removes all entries up to `upto` from the log, since a snapshot contains them or soon will.
@@ -178,7 +178,7 @@ impl<C: RaftConfig> LogStore<C> {
         if self.shared.cache().purged.is_some_and(|purged| purged.index >= upto.index) {
             return Ok(());
         }
-        let bytes = codec::encode(layout::PURGED, &upto)
+        let bytes = codec::encode(layout::PURGED_KIND, &upto)
             .map_err(|e| StoreError::Refused(format!("the purge record cannot be stored: {e}")))?;
         let last = {
             let mut cache = self.shared.cache();
@@ -208,7 +208,7 @@ fn write_failed(error: &StoreError) -> StorageError<u64> {
     error.fatal(ErrorSubject::Logs, ErrorVerb::Write)
 }
 
-impl<C: RaftConfig> Shared<C> {
+impl<C: RaftConfig> SharedLog<C> {
     fn read_range(&self, range: &impl RangeBounds<u64>) -> Result<Vec<Entry<C>>, StoreError> {
         let start = match range.start_bound() {
             Bound::Included(start) => *start,
@@ -226,7 +226,7 @@ impl<C: RaftConfig> Shared<C> {
     /// The entries from exactly `start`. Returns none when that entry is purged. openraft then sends a heartbeat, and a
     /// snapshot after it.
     fn read_limited(&self, start: u64, end: u64) -> Result<Vec<Entry<C>>, StoreError> {
-        let mut entries = self.read(start, end, REPLICATION_BYTES)?;
+        let mut entries = self.read(start, end, MAX_REPLICATION_BYTES)?;
         if entries.first().is_some_and(|entry| entry.log_id.index != start) {
             entries.clear();
         }
@@ -282,9 +282,9 @@ impl<C: RaftConfig> RaftLogStorage<C> for LogStore<C> {
 
     async fn save_vote(&mut self, vote: &Vote<u64>) -> Result<(), StorageError<u64>> {
         let failed = |e: StoreError| e.fatal(ErrorSubject::Vote, ErrorVerb::Write);
-        let bytes = codec::encode(layout::VOTE, vote)
+        let bytes = codec::encode(layout::VOTE_KIND, vote)
             .map_err(|e| failed(StoreError::Refused(format!("the vote cannot be stored: {e}"))))?;
-        self.submit_and_wait(|done| Operation::Vote { bytes, done }).await.map_err(failed)?;
+        self.submit_and_wait(|done| LogOperation::Vote { bytes, done }).await.map_err(failed)?;
         self.shared.cache().vote = Some(*vote);
         Ok(())
     }
@@ -309,9 +309,10 @@ impl<C: RaftConfig> RaftLogStorage<C> for LogStore<C> {
         I: IntoIterator<Item = Entry<C>> + OptionalSend,
         I::IntoIter: OptionalSend,
     {
-        let Accepted { pairs, bytes, last, own } = self.accept(entries).map_err(|e| write_failed(&e))?;
+        let EncodedEntries { pairs, bytes, last, own } =
+            self.accept(entries).map_err(|e| write_failed(&e))?;
         let (now, later) = if own { (Some(callback), None) } else { (None, Some(callback)) };
-        self.submit(Operation::Append { pairs, bytes, last, callback: later })
+        self.submit(LogOperation::Append { pairs, bytes, last, callback: later })
             .map_err(|e| write_failed(&e))?;
         if let Some(callback) = now {
             callback.log_io_completed(Ok(()));
@@ -328,7 +329,7 @@ impl<C: RaftConfig> RaftLogStorage<C> for LogStore<C> {
         let before = self.id_before(from).map_err(failed)?;
         self.shared.cache().truncate(from, before);
         self.shared.ends_at(before);
-        self.submit_and_wait(|done| Operation::Truncate { from, before, done }).await.map_err(failed)
+        self.submit_and_wait(|done| LogOperation::Truncate { from, before, done }).await.map_err(failed)
     }
 
     async fn purge(&mut self, log_id: LogId<u64>) -> Result<(), StorageError<u64>> {

@@ -3,7 +3,7 @@
 
 #[cfg_attr(not(feature = "planted"), allow(dead_code, unreachable_pub, reason = "in use with the feature"))]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Plant {
+pub enum StorageBug {
     /// The log acknowledges entries before they are durable.
     AckBeforeFlush,
     /// The log confirms a vote before it is durable.
@@ -15,32 +15,32 @@ pub enum Plant {
 }
 
 #[cfg(feature = "planted")]
-mod place {
-    use super::Plant;
+mod switch {
+    use super::StorageBug;
     use std::cell::Cell;
 
     thread_local! {
-        static PLANTED: Cell<Option<Plant>> = const { Cell::new(None) };
+        static PLANTED: Cell<Option<StorageBug>> = const { Cell::new(None) };
     }
 
     /// Enables a bug on this thread, or disables the present one.
-    pub fn set(plant: Option<Plant>) {
+    pub fn set(plant: Option<StorageBug>) {
         PLANTED.set(plant);
     }
 
     /// Whether this bug is enabled on this thread.
     #[must_use]
-    pub fn on(plant: Plant) -> bool {
+    pub fn on(plant: StorageBug) -> bool {
         PLANTED.get() == Some(plant)
     }
 }
 
 #[cfg(feature = "planted")]
-pub use place::{on, set};
+pub use switch::{on, set};
 
 /// Without the feature, no bug is ever enabled.
 #[cfg(not(feature = "planted"))]
 #[must_use]
-pub(crate) const fn on(_plant: Plant) -> bool {
+pub(crate) const fn on(_plant: StorageBug) -> bool {
     false
 }

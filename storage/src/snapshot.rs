@@ -18,41 +18,41 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+use crate::blocking::off_task;
 use crate::error::StoreError;
-use crate::off_task::off_task;
 
 /// A sync of the log may have to wait for this many bytes of a snapshot.
-const SYNC_EVERY: u64 = 1 << 20;
+const SYNC_INTERVAL_BYTES: u64 = 1 << 20;
 /// The pause after each piece: about as long as a piece takes to make.
-const PAUSE: Duration = Duration::from_millis(2);
+const CHUNK_DELAY: Duration = Duration::from_millis(2);
 
 /// The bytes of a snapshot: a stored one to send, or one that is being received.
 #[derive(Debug)]
-pub struct SnapshotBody(Source);
+pub struct SnapshotBody(SnapshotSource);
 
 #[derive(Debug)]
-enum Source {
-    Kept {
+enum SnapshotSource {
+    Stored {
         file: File,
         path: PathBuf,
         length: u64,
     },
-    Arriving(Arriving),
+    Partial(PartialSnapshot),
     #[cfg(feature = "testing")]
-    KeptInMemory(Arc<Vec<u8>>),
+    StoredInMemory(Arc<Vec<u8>>),
     #[cfg(feature = "testing")]
-    ArrivingInMemory(Vec<u8>),
+    PartialInMemory(Vec<u8>),
 }
 
 /// An unfinished snapshot file. It is deleted when dropped.
 #[derive(Debug)]
-struct Arriving {
+struct PartialSnapshot {
     file: File,
     path: PathBuf,
     length: u64,
 }
 
-impl Drop for Arriving {
+impl Drop for PartialSnapshot {
     fn drop(&mut self) {
         // A finished snapshot has been renamed, so there is no file under this name.
         drop(std::fs::remove_file(&self.path));
@@ -63,19 +63,19 @@ impl SnapshotBody {
     fn kept(path: PathBuf) -> Result<Self, StoreError> {
         let file = File::open(&path).map_err(StoreError::io("open the snapshot", &path))?;
         let length = file.metadata().map_err(StoreError::io("stat the snapshot", &path))?.len();
-        Ok(Self(Source::Kept { file, path, length }))
+        Ok(Self(SnapshotSource::Stored { file, path, length }))
     }
 
     /// The length in bytes. For a snapshot that is being received, the transfer continues at this offset.
     #[must_use]
     pub fn len(&self) -> u64 {
         match &self.0 {
-            Source::Kept { length, .. } => *length,
-            Source::Arriving(arriving) => arriving.length,
+            SnapshotSource::Stored { length, .. } => *length,
+            SnapshotSource::Partial(arriving) => arriving.length,
             #[cfg(feature = "testing")]
-            Source::KeptInMemory(bytes) => bytes.len() as u64,
+            SnapshotSource::StoredInMemory(bytes) => bytes.len() as u64,
             #[cfg(feature = "testing")]
-            Source::ArrivingInMemory(bytes) => bytes.len() as u64,
+            SnapshotSource::PartialInMemory(bytes) => bytes.len() as u64,
         }
     }
 
@@ -95,12 +95,12 @@ impl SnapshotBody {
             file.read_exact_at(bytes, offset).map_err(StoreError::io("read the snapshot", path))
         };
         match &self.0 {
-            Source::Kept { file, path, .. } => read(file, path, &mut bytes)?,
-            Source::Arriving(arriving) => read(&arriving.file, &arriving.path, &mut bytes)?,
+            SnapshotSource::Stored { file, path, .. } => read(file, path, &mut bytes)?,
+            SnapshotSource::Partial(arriving) => read(&arriving.file, &arriving.path, &mut bytes)?,
             #[cfg(feature = "testing")]
-            Source::KeptInMemory(all) => copy_from(all, offset, &mut bytes),
+            SnapshotSource::StoredInMemory(all) => copy_from(all, offset, &mut bytes),
             #[cfg(feature = "testing")]
-            Source::ArrivingInMemory(all) => copy_from(all, offset, &mut bytes),
+            SnapshotSource::PartialInMemory(all) => copy_from(all, offset, &mut bytes),
         }
         Ok(bytes)
     }
@@ -116,7 +116,7 @@ impl SnapshotBody {
             return Err(StoreError::Refused(format!("snapshot bytes for {offset} where {length} come next")));
         }
         match &mut self.0 {
-            Source::Arriving(arriving) => {
+            SnapshotSource::Partial(arriving) => {
                 arriving
                     .file
                     .write_all_at(bytes, offset)
@@ -125,7 +125,7 @@ impl SnapshotBody {
                 Ok(())
             }
             #[cfg(feature = "testing")]
-            Source::ArrivingInMemory(all) => {
+            SnapshotSource::PartialInMemory(all) => {
                 all.extend_from_slice(bytes);
                 Ok(())
             }
@@ -137,11 +137,11 @@ impl SnapshotBody {
     /// after each piece, with the length before that.
     #[expect(clippy::disallowed_methods, reason = "a file is written on a thread of its own")]
     fn give_way(&self, before: u64) -> Result<(), StoreError> {
-        let Source::Arriving(Arriving { file, path, length }) = &self.0 else { return Ok(()) };
-        if before / SYNC_EVERY != length / SYNC_EVERY {
+        let SnapshotSource::Partial(PartialSnapshot { file, path, length }) = &self.0 else { return Ok(()) };
+        if before / SYNC_INTERVAL_BYTES != length / SYNC_INTERVAL_BYTES {
             file.sync_data().map_err(StoreError::io("sync the snapshot", path))?;
         }
-        std::thread::sleep(PAUSE);
+        std::thread::sleep(CHUNK_DELAY);
         Ok(())
     }
 
@@ -159,7 +159,7 @@ impl SnapshotBody {
     /// # Errors
     /// As [`SnapshotBody::verify`].
     pub async fn verified(self: Box<Self>) -> Result<Box<Self>, StoreError> {
-        let blocks = matches!(self.0, Source::Kept { .. } | Source::Arriving(_));
+        let blocks = matches!(self.0, SnapshotSource::Stored { .. } | SnapshotSource::Partial(_));
         off_task(blocks, move || self.verify().map(|()| self)).await
     }
 }

@@ -14,18 +14,18 @@ use openraft::{
 use tokio::sync::watch;
 
 use crate::RaftConfig;
+use crate::blocking::off_task;
 use crate::error::StoreError;
-use crate::format::Format;
-use crate::log::Durable;
-use crate::machine::{Machine, Position};
-use crate::off_task::off_task;
-use crate::planted::{self, Plant};
-use crate::snapshot::format::{self as snapshot_format, Contents};
+use crate::format::StorageFormat;
+use crate::log::DurabilityWatch;
+use crate::planted::{self, StorageBug};
+use crate::snapshot::format::{self as snapshot_format, SnapshotContents};
 use crate::snapshot::{SnapshotBody, SnapshotStore};
+use crate::state_machine::{CommandPosition, StateMachine};
 
 /// A copy of the state at one moment.
 #[derive(Debug, Clone)]
-pub struct Published<C: RaftConfig, M> {
+pub struct PublishedState<C: RaftConfig, M> {
     pub machine: M,
     /// The last applied entry.
     pub last_applied: Option<LogId<u64>>,
@@ -34,7 +34,7 @@ pub struct Published<C: RaftConfig, M> {
 }
 
 /// The last applied entry, with the membership after it.
-struct Applied<C: RaftConfig> {
+struct LastApplied<C: RaftConfig> {
     last: Option<LogId<u64>>,
     membership: StoredMembership<u64, C::Node>,
 }
@@ -42,19 +42,19 @@ struct Applied<C: RaftConfig> {
 /// The applied state of one member.
 pub struct StateStore<C: RaftConfig, M> {
     snapshots: Arc<SnapshotStore>,
-    format: Arc<Format>,
-    applied: Applied<C>,
+    format: Arc<StorageFormat>,
+    applied: LastApplied<C>,
     machine: M,
-    published: watch::Sender<Arc<Published<C, M>>>,
-    durable: Durable,
+    published: watch::Sender<Arc<PublishedState<C, M>>>,
+    durable: DurabilityWatch,
 }
 
-impl<C: RaftConfig, M: Machine> Published<C, M> {
+impl<C: RaftConfig, M: StateMachine> PublishedState<C, M> {
     /// Stores a snapshot of this state durably.
     fn keep_in(&self, snapshots: &SnapshotStore) -> Result<(), StoreError> {
         let meta = SnapshotMeta {
             last_log_id: self.last_applied,
-            last_membership: if planted::on(Plant::SnapshotWithoutMembership) {
+            last_membership: if planted::on(StorageBug::SnapshotWithoutMembership) {
                 StoredMembership::default()
             } else {
                 self.membership.clone()
@@ -70,26 +70,26 @@ impl<C: RaftConfig, M: Machine> Published<C, M> {
 /// Builds a snapshot of the state at the moment when the builder was created.
 pub struct SnapshotBuilder<C: RaftConfig, M> {
     snapshots: Arc<SnapshotStore>,
-    state: Arc<Published<C, M>>,
+    state: Arc<PublishedState<C, M>>,
 }
 
 impl<C, M> StateStore<C, M>
 where
     C: RaftConfig + openraft::RaftTypeConfig<D = M::Command, R = M::Outcome>,
-    M: Machine,
+    M: StateMachine,
 {
     /// Restores the machine from the newest snapshot, if there is one. It applies only entries that are durable in the
     /// log.
     pub(crate) fn open(
         snapshots: SnapshotStore,
-        format: Arc<Format>,
-        durable: Durable,
+        format: Arc<StorageFormat>,
+        durable: DurabilityWatch,
     ) -> Result<Self, StoreError> {
         let (machine, applied) = match snapshots.newest::<C>()? {
-            None => (M::empty(), Applied { last: None, membership: StoredMembership::default() }),
+            None => (M::empty(), LastApplied { last: None, membership: StoredMembership::default() }),
             Some(body) => {
                 let (machine, meta) = restore::<C, M>(&M::empty(), &body)?;
-                (machine, Applied { last: meta.last_log_id, membership: meta.last_membership })
+                (machine, LastApplied { last: meta.last_log_id, membership: meta.last_membership })
             }
         };
         format.raise(machine.format())?;
@@ -99,7 +99,7 @@ where
 
     /// Returns a receiver that always has the newest copy of the state.
     #[must_use]
-    pub fn subscribe(&self) -> watch::Receiver<Arc<Published<C, M>>> {
+    pub fn subscribe(&self) -> watch::Receiver<Arc<PublishedState<C, M>>> {
         self.published.subscribe()
     }
 
@@ -109,11 +109,11 @@ where
     }
 
     /// Replaces the empty state by this one. Its snapshot is durable when this returns.
-    pub(crate) fn replace_empty(&mut self, state: Published<C, M>) -> Result<(), StoreError> {
+    pub(crate) fn replace_empty(&mut self, state: PublishedState<C, M>) -> Result<(), StoreError> {
         self.format.raise(state.machine.format())?;
         state.keep_in(&self.snapshots)?;
-        let Published { machine, last_applied, membership } = state;
-        self.applied = Applied { last: last_applied, membership };
+        let PublishedState { machine, last_applied, membership } = state;
+        self.applied = LastApplied { last: last_applied, membership };
         self.machine = machine;
         self.publish();
         Ok(())
@@ -129,7 +129,7 @@ where
             outcomes.push(match entry.payload {
                 EntryPayload::Blank => M::blank(),
                 EntryPayload::Normal(command) => {
-                    let position = Position { term: id.leader_id.term, index: id.index };
+                    let position = CommandPosition { term: id.leader_id.term, index: id.index };
                     self.machine.apply(position, command)
                 }
                 EntryPayload::Membership(membership) => {
@@ -149,16 +149,20 @@ where
     }
 }
 
-fn publish<C: RaftConfig, M: Clone>(machine: &M, applied: &Applied<C>) -> Published<C, M> {
-    Published { machine: machine.clone(), last_applied: applied.last, membership: applied.membership.clone() }
+fn publish<C: RaftConfig, M: Clone>(machine: &M, applied: &LastApplied<C>) -> PublishedState<C, M> {
+    PublishedState {
+        machine: machine.clone(),
+        last_applied: applied.last,
+        membership: applied.membership.clone(),
+    }
 }
 
 /// The machine in a snapshot. It must have the same digest as the machine that wrote the snapshot.
-fn restore<C: RaftConfig, M: Machine>(
+fn restore<C: RaftConfig, M: StateMachine>(
     present: &M,
     body: &SnapshotBody,
 ) -> Result<(M, SnapshotMeta<u64, C::Node>), StoreError> {
-    let Contents { meta, made, digest } =
+    let SnapshotContents { meta, made, digest } =
         snapshot_format::read::<C, _>(body, |cells| present.restore(cells))?;
     let machine = made.map_err(|e| StoreError::corrupt("applied state", e.to_string()))?;
     match digest {
@@ -181,7 +185,7 @@ fn snapshot_failed(error: &StoreError, verb: ErrorVerb) -> StorageError<u64> {
 impl<C, M> RaftStateMachine<C> for StateStore<C, M>
 where
     C: RaftConfig + openraft::RaftTypeConfig<D = M::Command, R = M::Outcome>,
-    M: Machine,
+    M: StateMachine,
 {
     type SnapshotBuilder = SnapshotBuilder<C, M>;
 
@@ -234,7 +238,7 @@ where
             // snapshot.
             format.raise(machine.format())?;
             snapshots.keep::<C>(*snapshot)?;
-            Ok((machine, Applied { last: meta.last_log_id, membership: meta.last_membership }))
+            Ok((machine, LastApplied { last: meta.last_log_id, membership: meta.last_membership }))
         });
         (self.machine, self.applied) = installed.await.map_err(|e| snapshot_failed(&e, ErrorVerb::Write))?;
         self.publish();
@@ -247,7 +251,7 @@ where
     }
 }
 
-impl<C: RaftConfig, M: Machine> RaftSnapshotBuilder<C> for SnapshotBuilder<C, M> {
+impl<C: RaftConfig, M: StateMachine> RaftSnapshotBuilder<C> for SnapshotBuilder<C, M> {
     async fn build_snapshot(&mut self) -> Result<Snapshot<C>, StorageError<u64>> {
         let snapshots = Arc::clone(&self.snapshots);
         let state = Arc::clone(&self.state);

@@ -22,11 +22,11 @@ use std::time::{Duration, Instant};
 use crate::RaftConfig;
 use crate::engine::{DiskEngine, EngineKind};
 use crate::error::StoreError;
-use crate::format::{Format, has_log, sync_directory};
+use crate::format::{StorageFormat, has_log, sync_directory};
 use crate::log::LogStore;
-use crate::machine::Machine;
 use crate::snapshot::SnapshotStore;
-use crate::state::{Published, StateStore};
+use crate::state::{PublishedState, StateStore};
+use crate::state_machine::StateMachine;
 use openraft::storage::RaftLogStorage as _;
 use openraft::{LogId, Vote};
 
@@ -34,17 +34,17 @@ use openraft::{LogId, Vote};
 const LOCK_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// The two stores that openraft needs. The directory stays locked until both are dropped.
-pub struct Store<C: RaftConfig, M> {
+pub struct RaftStore<C: RaftConfig, M> {
     /// The log and the vote.
     pub log: LogStore<C>,
     /// The applied state and the snapshots.
     pub state: StateStore<C, M>,
 }
 
-impl<C, M> Store<C, M>
+impl<C, M> RaftStore<C, M>
 where
     C: RaftConfig + openraft::RaftTypeConfig<D = M::Command, R = M::Outcome>,
-    M: Machine,
+    M: StateMachine,
 {
     /// Opens or creates a data directory. Only the owner can access a new one. The log moves to the `preferred`
     /// engine as soon as the directory has format 7.
@@ -59,7 +59,7 @@ where
             .create(directory)
             .map_err(StoreError::io("create", directory))?;
         let lock = Arc::new(lock(directory)?);
-        let format = Arc::new(Format::open(directory)?);
+        let format = Arc::new(StorageFormat::open(directory)?);
         let snapshots = directory.join("snapshots");
         if snapshots.try_exists().map_err(StoreError::io("look for", &snapshots))? && !has_log(directory)? {
             return Err(StoreError::corrupt("log", format!("{} has none", directory.display())));
@@ -75,7 +75,7 @@ where
     /// leads. The member's first start moves the log to its preferred engine.
     ///
     /// # Errors
-    /// [`StoreError::Refused`] if the directory already contains a member; otherwise as [`Store::open`].
+    /// [`StoreError::Refused`] if the directory already contains a member; otherwise as [`RaftStore::open`].
     pub async fn found(
         directory: &Path,
         node: u64,
@@ -88,7 +88,7 @@ where
             return Err(StoreError::Refused(format!("{} already contains a member", directory.display())));
         }
         let membership = openraft::StoredMembership::new(Some(last), membership);
-        store.state.replace_empty(Published { machine, last_applied: Some(last), membership })?;
+        store.state.replace_empty(PublishedState { machine, last_applied: Some(last), membership })?;
         let failed = |error: openraft::StorageError<u64>| StoreError::Stopped(error.to_string());
         store.log.purge(last).await.map_err(failed)?;
         // The pending purge is written before the vote, and becomes durable with it.
@@ -98,7 +98,7 @@ where
     fn assemble(
         mut log: LogStore<C>,
         snapshots: SnapshotStore,
-        format: Arc<Format>,
+        format: Arc<StorageFormat>,
     ) -> Result<Self, StoreError> {
         let state = StateStore::open(snapshots, format, log.durable())?;
         let purged = log.last_purged();

@@ -1,25 +1,26 @@
 //! Asks a host at which TCP port it serves SAMR (`ept_map`, C706 appendices L and O).
 
 use crate::RpcError;
-use crate::rpc::{Connection, NDR, SAMR, Syntax};
-use crate::wire::{Reader, length, pad};
+use crate::rpc::{NDR_SYNTAX, RpcConnection, SAMR_SYNTAX, SyntaxId};
+use crate::wire::{WireReader, length, pad};
 use tokio::io::{AsyncRead, AsyncWrite};
 
 /// The TCP port of the endpoint mapper.
-pub const ENDPOINT_MAPPER: u16 = 135;
+pub const ENDPOINT_MAPPER_PORT: u16 = 135;
 
 /// e1af8308-5d1f-11c9-91a4-08002b14a0fa, version 3.0.
-const INTERFACE: Syntax = *b"\x08\x83\xaf\xe1\x1f\x5d\xc9\x11\x91\xa4\x08\x00\x2b\x14\xa0\xfa\x03\0\0\0";
-const MAP: u16 = 3;
+const EPM_INTERFACE: SyntaxId =
+    *b"\x08\x83\xaf\xe1\x1f\x5d\xc9\x11\x91\xa4\x08\x00\x2b\x14\xa0\xfa\x03\0\0\0";
+const OPNUM_EPT_MAP: u16 = 3;
 const NOT_REGISTERED: u32 = 0x16c9_a0d6;
 
 /// The protocols on the floors of a tower, which is how the mapper describes an endpoint.
-const UUID: u8 = 0x0d;
-const CONNECTION_ORIENTED: u8 = 0x0b;
-const TCP: u8 = 0x07;
-const IP: u8 = 0x09;
+const PROTOCOL_UUID: u8 = 0x0d;
+const PROTOCOL_NCACN: u8 = 0x0b;
+const PROTOCOL_TCP: u8 = 0x07;
+const PROTOCOL_IP: u8 = 0x09;
 
-const CONTEXT_HANDLE: usize = 20;
+const CONTEXT_HANDLE_LEN: usize = 20;
 
 /// Returns the port of SAMR on the host whose endpoint mapper `stream` is connected to. The answer is not
 /// authenticated, so the address in it is ignored.
@@ -27,15 +28,22 @@ const CONTEXT_HANDLE: usize = 20;
 /// # Errors
 /// [`RpcError::NoEndpoint`] when the host does not serve SAMR over TCP.
 pub async fn find_port(stream: impl AsyncRead + AsyncWrite + Unpin + Send) -> Result<u16, RpcError> {
-    let mut connection = Connection::new(stream);
-    connection.bind_anonymously(&INTERFACE).await?;
-    port(&connection.call(MAP, &arguments()?).await?)
+    let mut connection = RpcConnection::new(stream);
+    connection.bind_anonymously(&EPM_INTERFACE).await?;
+    port(&connection.call(OPNUM_EPT_MAP, &arguments()?).await?)
 }
 
 fn arguments() -> Result<Vec<u8>, RpcError> {
-    let syntax = |[id @ .., low, high]: Syntax| ([[UUID].as_slice(), &id].concat(), vec![low, high]);
+    let syntax =
+        |[id @ .., low, high]: SyntaxId| ([[PROTOCOL_UUID].as_slice(), &id].concat(), vec![low, high]);
     let any = |protocol, size| (vec![protocol], vec![0; size]);
-    let floors = [syntax(SAMR), syntax(NDR), any(CONNECTION_ORIENTED, 2), any(TCP, 2), any(IP, 4)];
+    let floors = [
+        syntax(SAMR_SYNTAX),
+        syntax(NDR_SYNTAX),
+        any(PROTOCOL_NCACN, 2),
+        any(PROTOCOL_TCP, 2),
+        any(PROTOCOL_IP, 4),
+    ];
     let mut tower = length(floors.len())?.to_le_bytes().to_vec();
     for side in floors.into_iter().flat_map(<[_; 2]>::from) {
         tower.extend(length(side.len())?.to_le_bytes());
@@ -48,16 +56,16 @@ fn arguments() -> Result<Vec<u8>, RpcError> {
     let mut arguments =
         [object_pointer.as_slice(), &no_object, &tower_pointer, &size, &size, &tower].concat();
     pad(&mut arguments, 4);
-    arguments.extend([0; CONTEXT_HANDLE]);
+    arguments.extend([0; CONTEXT_HANDLE_LEN]);
     let most_towers = 1_u32;
     arguments.extend(most_towers.to_le_bytes());
     Ok(arguments)
 }
 
 pub(crate) fn port(results: &[u8]) -> Result<u16, RpcError> {
-    let mut reader = Reader::new("answer of the endpoint mapper", results);
+    let mut reader = WireReader::new("answer of the endpoint mapper", results);
     let status = reader.status()?;
-    let _handle = reader.take(CONTEXT_HANDLE)?;
+    let _handle = reader.take(CONTEXT_HANDLE_LEN)?;
     let towers = reader.u32()?;
     match (status, towers) {
         (NOT_REGISTERED, _) | (0, 0) => return Err(RpcError::NoEndpoint),
@@ -68,7 +76,7 @@ pub(crate) fn port(results: &[u8]) -> Result<u16, RpcError> {
     let _pointer = reader.take(4)?;
     let _tower_sizes = reader.take(8)?;
     for _ in 0..reader.u16()? {
-        if let ([TCP], &[high, low]) = (reader.counted()?, reader.counted()?) {
+        if let ([PROTOCOL_TCP], &[high, low]) = (reader.counted()?, reader.counted()?) {
             return Some(u16::from_be_bytes([high, low]))
                 .filter(|port| *port != 0)
                 .ok_or(RpcError::NoEndpoint);

@@ -1,7 +1,9 @@
 //! The fuzz target for what RPC servers send. Built for tests and under `cfg(fuzzing)` only; it takes any bytes, and a
 //! finding is a panic.
 
-use crate::{Account, RpcError, Samr, Validation, endpoint_mapper, find_port, validation};
+use crate::{
+    NtlmCredentials, RpcError, SamrClient, ValidationStatus, endpoint_mapper, find_port, validation,
+};
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 
@@ -18,10 +20,10 @@ fn port_from(answers: &[u8]) -> Result<u16, RpcError> {
     at_once(find_port(tokio::io::join(answers, Vec::new())))
 }
 
-fn verdicts_from(answers: &[u8], random: [u8; 24], calls: usize) -> Result<Vec<Validation>, RpcError> {
+fn verdicts_from(answers: &[u8], random: [u8; 24], calls: usize) -> Result<Vec<ValidationStatus>, RpcError> {
     at_once(async {
-        let account = Account { domain: "CORP", user: "svc-sspr", password: "any" };
-        let mut samr = Samr::bind(tokio::io::join(answers, Vec::new()), "dc1", account, random).await?;
+        let account = NtlmCredentials { domain: "CORP", user: "svc-sspr", password: "any" };
+        let mut samr = SamrClient::bind(tokio::io::join(answers, Vec::new()), "dc1", account, random).await?;
         let mut verdicts = Vec::new();
         for _ in 0..calls {
             verdicts.push(samr.validate("a", "b").await?);
@@ -69,7 +71,10 @@ mod tests {
     #[test]
     fn recorded_answers_are_read_and_each_truncation_is_an_error() {
         assert!((49152..=49252).contains(&port_from(MAPPER).unwrap()));
-        assert_eq!(verdicts_from(SAMR, RECORDED, 2).unwrap(), [Validation::Accepted, Validation::Other(6)]);
+        assert_eq!(
+            verdicts_from(SAMR, RECORDED, 2).unwrap(),
+            [ValidationStatus::Accepted, ValidationStatus::Other(6)]
+        );
         assert!((0..MAPPER.len()).all(|end| port_from(&MAPPER[..end]).is_err()));
         assert!((0..SAMR.len()).all(|end| verdicts_from(&SAMR[..end], RECORDED, 2).is_err()));
     }

@@ -1,6 +1,6 @@
 //! Asks a domain controller whether it would accept a password, without setting one (`SamrValidatePassword`).
 //!
-//! This is a DCE/RPC client for that one call: [`find_port`] asks the endpoint mapper, and [`Samr`] makes the call,
+//! This is a DCE/RPC client for that one call: [`find_port`] asks the endpoint mapper, and [`SamrClient`] makes the call,
 //! signed and encrypted with NTLMv2. The caller supplies connections, randomness and time limits. No answer panics,
 //! and none makes this crate allocate more than a few packets.
 
@@ -14,9 +14,9 @@ mod rpc;
 mod validation;
 mod wire;
 
-pub use endpoint_mapper::{ENDPOINT_MAPPER, find_port};
-pub use ntlm::Account;
-pub use validation::{Samr, Validation};
+pub use endpoint_mapper::{ENDPOINT_MAPPER_PORT, find_port};
+pub use ntlm::NtlmCredentials;
+pub use validation::{SamrClient, ValidationStatus};
 
 /// Why a controller gave no verdict. After an error, drop the connection.
 #[derive(Debug, thiserror::Error)]

@@ -4,20 +4,20 @@ mod session;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use session::{SIGNATURE_LENGTH, Session};
+pub(crate) use session::{NtlmSession, SIGNATURE_LENGTH};
 
 use crate::RpcError;
-use crate::wire::{Reader, length, utf16};
+use crate::wire::{WireReader, length, utf16};
 use md4::{Digest as _, Md4};
-use session::{Key, encrypt_key, hmac_md5};
+use session::{NtlmKey, encrypt_key, hmac_md5};
 
-const MAGIC: &[u8; 8] = b"NTLMSSP\0";
-const NEGOTIATE: u32 = 1;
-const CHALLENGE: u32 = 2;
-const AUTHENTICATE: u32 = 3;
+const NTLM_MAGIC: &[u8; 8] = b"NTLMSSP\0";
+const NEGOTIATE_MESSAGE: u32 = 1;
+const CHALLENGE_MESSAGE: u32 = 2;
+const AUTHENTICATE_MESSAGE: u32 = 3;
 
 /// The flags that a server must agree to (2.2.2.5).
-const REQUIRED: [(u32, &str); 7] = [
+const REQUIRED_FLAGS: [(u32, &str); 7] = [
     (0x0000_0001, "Unicode"),
     (0x0000_0010, "signing"),
     (0x0000_0020, "encryption"),
@@ -27,35 +27,35 @@ const REQUIRED: [(u32, &str); 7] = [
     (0x4000_0000, "key exchange"),
 ];
 /// The required flags, with `REQUEST_TARGET`, `NTLM`, `ALWAYS_SIGN` and `VERSION`.
-const FLAGS: u32 = 0x6288_8235;
+const NEGOTIATE_FLAGS: u32 = 0x6288_8235;
 /// No product version, and revision 15 of NTLM.
-const VERSION: [u8; 8] = [0, 0, 0, 0, 0, 0, 0, 15];
+const NTLM_VERSION: [u8; 8] = [0, 0, 0, 0, 0, 0, 0, 15];
 
 /// The ids of attributes in the target information (2.2.2.1).
-const END_OF_LIST: u16 = 0;
-const ATTRIBUTE_FLAGS: u16 = 6;
-const TIMESTAMP: u16 = 7;
-const TARGET_NAME: u16 = 9;
-const CHANNEL_BINDINGS: u16 = 10;
-/// In `ATTRIBUTE_FLAGS`: the message has a MIC.
+const AV_EOL: u16 = 0;
+const AV_FLAGS: u16 = 6;
+const AV_TIMESTAMP: u16 = 7;
+const AV_TARGET_NAME: u16 = 9;
+const AV_CHANNEL_BINDINGS: u16 = 10;
+/// In `AV_FLAGS`: the message has a MIC.
 const HAS_MIC: u32 = 2;
 
 /// The length of an `AUTHENTICATE_MESSAGE` up to its payload.
-const AUTHENTICATE_HEADER: usize = 88;
+const AUTHENTICATE_HEADER_LEN: usize = 88;
 
 /// The domain account that makes the call. It needs no special rights.
 #[derive(Clone, Copy)]
-pub struct Account<'a> {
+pub struct NtlmCredentials<'a> {
     /// The DNS or NetBIOS name of the domain. It may be empty when `user` is a user principal name.
     pub domain: &'a str,
     pub user: &'a str,
     pub password: &'a str,
 }
 
-impl Account<'_> {
+impl NtlmCredentials<'_> {
     /// `NTOWFv2` (3.3.2).
-    fn response_key(&self) -> Key {
-        let hash = Key::new(Md4::digest(&*utf16(self.password)).into());
+    fn response_key(&self) -> NtlmKey {
+        let hash = NtlmKey::new(Md4::digest(&*utf16(self.password)).into());
         // Windows maps one letter to one letter, so it keeps `ß`.
         let upper = |letter: char| match letter.to_uppercase() {
             upper if upper.len() == 1 => upper.last().unwrap_or(letter),
@@ -68,20 +68,27 @@ impl Account<'_> {
 
 /// The first message, which names neither a domain nor a workstation.
 pub(crate) fn negotiate() -> Vec<u8> {
-    [MAGIC.as_slice(), &NEGOTIATE.to_le_bytes(), &FLAGS.to_le_bytes(), &[0; 16], &VERSION].concat()
+    [
+        NTLM_MAGIC.as_slice(),
+        &NEGOTIATE_MESSAGE.to_le_bytes(),
+        &NEGOTIATE_FLAGS.to_le_bytes(),
+        &[0; 16],
+        &NTLM_VERSION,
+    ]
+    .concat()
 }
 
 /// Answers the server's challenge. `service` is the service principal name of the server.
 pub(crate) fn authenticate(
     challenge_message: &[u8],
     service: &str,
-    account: Account<'_>,
+    account: NtlmCredentials<'_>,
     random: [u8; 24],
-) -> Result<(Vec<u8>, Session), RpcError> {
-    let challenge = Challenge::parse(challenge_message)?;
-    let mut random = Reader::new("random value", &random);
+) -> Result<(Vec<u8>, NtlmSession), RpcError> {
+    let challenge = NtlmChallenge::parse(challenge_message)?;
+    let mut random = WireReader::new("random value", &random);
     let client_nonce = random.array()?;
-    let session_key = Key::new(random.array()?);
+    let session_key = NtlmKey::new(random.array()?);
     let (time, attributes) = client_attributes(challenge.target_info, service)?;
     let (response, base_key) =
         respond(&account.response_key(), challenge.nonce, client_nonce, time, &attributes);
@@ -92,36 +99,36 @@ pub(crate) fn authenticate(
     let no_lm_response = [0; 24];
     let no_workstation = [];
     let fields: [&[u8]; 6] = [&no_lm_response, &response, &domain, &user, &no_workstation, &encrypted_key];
-    let mut header = [MAGIC.as_slice(), &AUTHENTICATE.to_le_bytes()].concat();
+    let mut header = [NTLM_MAGIC.as_slice(), &AUTHENTICATE_MESSAGE.to_le_bytes()].concat();
     let mut payload = Vec::new();
     for field in fields {
         let size = length(field.len())?.to_le_bytes();
-        let offset = u32::from(length(AUTHENTICATE_HEADER + payload.len())?);
+        let offset = u32::from(length(AUTHENTICATE_HEADER_LEN + payload.len())?);
         header.extend([size.as_slice(), &size, &offset.to_le_bytes()].concat());
         payload.extend(field);
     }
-    header.extend((FLAGS & challenge.flags).to_le_bytes());
-    header.extend(VERSION);
+    header.extend((NEGOTIATE_FLAGS & challenge.flags).to_le_bytes());
+    header.extend(NTLM_VERSION);
     let mic = hmac_md5(&session_key, &[&negotiate(), challenge_message, &header, &[0; 16], &payload]);
-    Ok(([header.as_slice(), mic.as_slice(), &payload].concat(), Session::new(&session_key)))
+    Ok(([header.as_slice(), mic.as_slice(), &payload].concat(), NtlmSession::new(&session_key)))
 }
 
-struct Challenge<'a> {
+struct NtlmChallenge<'a> {
     flags: u32,
     nonce: [u8; 8],
     target_info: &'a [u8],
 }
 
-impl<'a> Challenge<'a> {
+impl<'a> NtlmChallenge<'a> {
     fn parse(message: &'a [u8]) -> Result<Self, RpcError> {
-        let from_start = || Reader::new("NTLM challenge", message);
+        let from_start = || WireReader::new("NTLM challenge", message);
         let mut reader = from_start();
         let kind = (reader.array()?, reader.u32()?);
-        reader.require(kind == (*MAGIC, CHALLENGE))?;
+        reader.require(kind == (*NTLM_MAGIC, CHALLENGE_MESSAGE))?;
         let _target_name = reader.take(8)?;
         let flags = reader.u32()?;
         let nonce = reader.array()?;
-        if let Some((_, missing)) = REQUIRED.iter().find(|(flag, _)| flags & flag == 0) {
+        if let Some((_, missing)) = REQUIRED_FLAGS.iter().find(|(flag, _)| flags & flag == 0) {
             return Err(RpcError::Downgrade(missing));
         }
         let _reserved = reader.take(8)?;
@@ -136,7 +143,7 @@ impl<'a> Challenge<'a> {
 
 /// Returns the server's time, and the server's attributes followed by the client's own.
 fn client_attributes(target_info: &[u8], service: &str) -> Result<([u8; 8], Vec<u8>), RpcError> {
-    let mut reader = Reader::new("NTLM challenge", target_info);
+    let mut reader = WireReader::new("NTLM challenge", target_info);
     let mut time = None;
     let mut attributes = Vec::new();
     let mut add = |id: u16, value: &[u8]| {
@@ -145,33 +152,33 @@ fn client_attributes(target_info: &[u8], service: &str) -> Result<([u8; 8], Vec<
     };
     loop {
         match (reader.u16()?, reader.counted()?) {
-            (END_OF_LIST, _) => break,
+            (AV_EOL, _) => break,
             // A server that could set these could have the response made out for another service.
-            (ATTRIBUTE_FLAGS | TARGET_NAME | CHANNEL_BINDINGS, _) => {}
+            (AV_FLAGS | AV_TARGET_NAME | AV_CHANNEL_BINDINGS, _) => {}
             (id, value) => {
-                if id == TIMESTAMP {
+                if id == AV_TIMESTAMP {
                     time = Some(value.try_into().map_err(|_| reader.malformed())?);
                 }
                 add(id, value)?;
             }
         }
     }
-    add(ATTRIBUTE_FLAGS, &HAS_MIC.to_le_bytes())?;
-    add(CHANNEL_BINDINGS, &[0; 16])?;
-    add(TARGET_NAME, &utf16(service))?;
-    add(END_OF_LIST, &[])?;
+    add(AV_FLAGS, &HAS_MIC.to_le_bytes())?;
+    add(AV_CHANNEL_BINDINGS, &[0; 16])?;
+    add(AV_TARGET_NAME, &utf16(service))?;
+    add(AV_EOL, &[])?;
     // A server that sends no time does not check the MIC.
     Ok((time.ok_or(RpcError::Downgrade("a message integrity check"))?, attributes))
 }
 
 /// Returns the `NtChallengeResponse` and the `SessionBaseKey` (3.3.2).
 fn respond(
-    key: &Key,
+    key: &NtlmKey,
     server_nonce: [u8; 8],
     client_nonce: [u8; 8],
     time: [u8; 8],
     attributes: &[u8],
-) -> (Vec<u8>, Key) {
+) -> (Vec<u8>, NtlmKey) {
     let versions = [1, 1, 0, 0, 0, 0, 0, 0];
     let blob = [versions.as_slice(), &time, &client_nonce, &[0; 4], attributes, &[0; 4]].concat();
     let proof = hmac_md5(key, &[&server_nonce, &blob]);

@@ -1,25 +1,25 @@
 //! The call `SamrValidatePassword` (MS-SAMR 3.1.5.13.7).
 
 use crate::RpcError;
-use crate::ntlm::{self, Account, Session};
-use crate::rpc::{Connection, SAMR};
-use crate::wire::{Reader, length, pad, utf16};
+use crate::ntlm::{self, NtlmCredentials, NtlmSession};
+use crate::rpc::{RpcConnection, SAMR_SYNTAX};
+use crate::wire::{WireReader, length, pad, utf16};
 use std::fmt;
 use tokio::io::{AsyncRead, AsyncWrite};
 use zeroize::Zeroizing;
 
-const VALIDATE_PASSWORD: u16 = 67;
+const OPNUM_VALIDATE_PASSWORD: u16 = 67;
 /// `SamValidatePasswordReset`. A change would also be judged by an age and a history, which the caller has to supply.
-const RESET: u16 = 3;
+const VALIDATION_TYPE_RESET: u16 = 3;
 /// The length of `SAM_VALIDATE_PERSISTED_FIELDS`: times, counters and history. We send none and read none.
-const PERSISTED_FIELDS: usize = 44;
+const PERSISTED_FIELDS_LEN: usize = 44;
 /// The longest password of Active Directory, in bytes. Two such texts fit into the smallest fragment of any server.
-const LONGEST_TEXT: usize = 512;
+const MAX_STRING_BYTES: usize = 512;
 const STATUS_ACCESS_DENIED: u32 = 0xc000_0022;
 
 /// A controller's verdict on a password (`SAM_VALIDATE_VALIDATION_STATUS`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Validation {
+pub enum ValidationStatus {
     Accepted,
     /// Samba also answers this when its `check password script` refuses.
     NotComplex,
@@ -28,7 +28,7 @@ pub enum Validation {
     Other(u16),
 }
 
-impl fmt::Display for Validation {
+impl fmt::Display for ValidationStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Accepted => f.write_str("accepted"),
@@ -42,12 +42,12 @@ impl fmt::Display for Validation {
 }
 
 /// A signed and encrypted binding to SAMR on one controller.
-pub struct Samr<S> {
-    connection: Connection<S>,
-    session: Session,
+pub struct SamrClient<S> {
+    connection: RpcConnection<S>,
+    session: NtlmSession,
 }
 
-impl<S: AsyncRead + AsyncWrite + Unpin + Send> Samr<S> {
+impl<S: AsyncRead + AsyncWrite + Unpin + Send> SamrClient<S> {
     /// Binds over a connection to the port from [`find_port`](crate::find_port). `host` is the controller's DNS name.
     /// `random` becomes the session key: draw it from a secure source for each binding.
     ///
@@ -58,11 +58,11 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> Samr<S> {
     pub async fn bind(
         stream: S,
         host: &str,
-        account: Account<'_>,
+        account: NtlmCredentials<'_>,
         random: [u8; 24],
     ) -> Result<Self, RpcError> {
-        let mut connection = Connection::new(stream);
-        let challenge = connection.bind_with(&SAMR, &ntlm::negotiate()).await?;
+        let mut connection = RpcConnection::new(stream);
+        let challenge = connection.bind_with(&SAMR_SYNTAX, &ntlm::negotiate()).await?;
         let (response, session) = ntlm::authenticate(&challenge, &format!("host/{host}"), account, random)?;
         connection.authenticate(&response).await?;
         Ok(Self { connection, session })
@@ -73,23 +73,23 @@ impl<S: AsyncRead + AsyncWrite + Unpin + Send> Samr<S> {
     ///
     /// # Errors
     /// [`RpcError::AccessDenied`] when the logon has failed, or the controller does not allow the call.
-    pub async fn validate(&mut self, account: &str, password: &str) -> Result<Validation, RpcError> {
+    pub async fn validate(&mut self, account: &str, password: &str) -> Result<ValidationStatus, RpcError> {
         let arguments = arguments(account, password)?;
-        verdict(&self.connection.call_sealed(&mut self.session, VALIDATE_PASSWORD, &arguments).await?)
+        verdict(&self.connection.call_sealed(&mut self.session, OPNUM_VALIDATE_PASSWORD, &arguments).await?)
     }
 }
 
 /// Encodes the type and `SAM_VALIDATE_PASSWORD_RESET_INPUT_ARG`.
 fn arguments(account: &str, password: &str) -> Result<Zeroizing<Vec<u8>>, RpcError> {
     let texts = [utf16(password), utf16(account)];
-    if texts.iter().any(|text| text.len() > LONGEST_TEXT) {
+    if texts.iter().any(|text| text.len() > MAX_STRING_BYTES) {
         return Err(RpcError::TooLong);
     }
-    let mut bytes = Zeroizing::new(Vec::with_capacity(3 * LONGEST_TEXT));
+    let mut bytes = Zeroizing::new(Vec::with_capacity(3 * MAX_STRING_BYTES));
     // The type stands twice: as an argument, and as the tag of the union.
-    bytes.extend([RESET.to_le_bytes(); 2].concat());
+    bytes.extend([VALIDATION_TYPE_RESET.to_le_bytes(); 2].concat());
     pad(&mut bytes, 8);
-    bytes.extend([0; PERSISTED_FIELDS]);
+    bytes.extend([0; PERSISTED_FIELDS_LEN]);
     for (pointer, text) in (1_u32..).zip(&texts) {
         bytes.extend([length(text.len())?.to_le_bytes(); 2].concat());
         bytes.extend(pointer.to_le_bytes());
@@ -110,8 +110,8 @@ fn arguments(account: &str, password: &str) -> Result<Zeroizing<Vec<u8>>, RpcErr
 }
 
 /// Decodes `SAM_VALIDATE_STANDARD_OUTPUT_ARG`. Windows appends a password history, which is skipped.
-pub(crate) fn verdict(results: &[u8]) -> Result<Validation, RpcError> {
-    let mut reader = Reader::new("answer to SamrValidatePassword", results);
+pub(crate) fn verdict(results: &[u8]) -> Result<ValidationStatus, RpcError> {
+    let mut reader = WireReader::new("answer to SamrValidatePassword", results);
     match reader.status()? {
         0 => {}
         STATUS_ACCESS_DENIED => return Err(RpcError::AccessDenied),
@@ -119,14 +119,14 @@ pub(crate) fn verdict(results: &[u8]) -> Result<Validation, RpcError> {
     }
     let pointer = reader.u32()?;
     let tag = reader.u16()?;
-    reader.require(pointer != 0 && tag == RESET)?;
+    reader.require(pointer != 0 && tag == VALIDATION_TYPE_RESET)?;
     reader.align(8)?;
-    reader.take(PERSISTED_FIELDS)?;
+    reader.take(PERSISTED_FIELDS_LEN)?;
     Ok(match reader.u16()? {
-        0 => Validation::Accepted,
-        8 => Validation::NotComplex,
-        10 => Validation::FilterRefused,
-        status => Validation::Other(status),
+        0 => ValidationStatus::Accepted,
+        8 => ValidationStatus::NotComplex,
+        10 => ValidationStatus::FilterRefused,
+        status => ValidationStatus::Other(status),
     })
 }
 
@@ -141,8 +141,8 @@ mod tests {
 
     #[test]
     fn the_verdict_is_read_with_or_without_a_history_behind_it() {
-        assert_eq!(verdict(&results(10, &[], 0)).unwrap(), Validation::FilterRefused);
-        assert_eq!(verdict(&results(0, &[1; 12], 0)).unwrap(), Validation::Accepted);
+        assert_eq!(verdict(&results(10, &[], 0)).unwrap(), ValidationStatus::FilterRefused);
+        assert_eq!(verdict(&results(0, &[1; 12], 0)).unwrap(), ValidationStatus::Accepted);
     }
 
     #[test]

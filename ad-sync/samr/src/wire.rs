@@ -4,13 +4,13 @@ use crate::RpcError;
 use zeroize::Zeroizing;
 
 /// Reads a message from its start. Reading past its end is an error that names the message.
-pub(crate) struct Reader<'a> {
+pub(crate) struct WireReader<'a> {
     name: &'static str,
     length: usize,
     rest: &'a [u8],
 }
 
-impl<'a> Reader<'a> {
+impl<'a> WireReader<'a> {
     pub(crate) fn new(name: &'static str, bytes: &'a [u8]) -> Self {
         Self { name, length: bytes.len(), rest: bytes }
     }

@@ -2,7 +2,9 @@
 
 #![cfg(test)]
 
-use passquorum_samr::{Account, ENDPOINT_MAPPER, RpcError, Samr, Validation, find_port};
+use passquorum_samr::{
+    ENDPOINT_MAPPER_PORT, NtlmCredentials, RpcError, SamrClient, ValidationStatus, find_port,
+};
 use passquorum_tests::rig::samba::{DOMAIN, Options, SERVICE_ACCOUNT, SERVICE_PASSWORD, Samba};
 use passquorum_tests::wait::{until, within};
 use std::net::Ipv4Addr;
@@ -12,7 +14,8 @@ use tokio::net::TcpStream;
 
 const ADDRESS: Ipv4Addr = Ipv4Addr::new(127, 0, 0, 81);
 const LIMIT: Duration = Duration::from_secs(60);
-const SERVICE: Account<'_> = Account { domain: DOMAIN, user: SERVICE_ACCOUNT, password: SERVICE_PASSWORD };
+const SERVICE: NtlmCredentials<'_> =
+    NtlmCredentials { domain: DOMAIN, user: SERVICE_ACCOUNT, password: SERVICE_PASSWORD };
 const PROBE: &str = "passquorum?probe";
 const PADDING: &str = "Zq7-Xv4_Kw9.Jh2-Yg8_Bn5.Tc3-Rm6_Ld1.Fs0-Wp7_Hx4.";
 
@@ -24,11 +27,12 @@ head --zero-terminated --lines 1 input | tr --delete '\0' >>seen
 ! grep --quiet 'refuse$' seen
 "#;
 
-async fn bind(account: Account<'_>) -> Samr<TcpStream> {
-    let ask = || async { find_port(TcpStream::connect((ADDRESS, ENDPOINT_MAPPER)).await.ok()?).await.ok() };
+async fn bind(account: NtlmCredentials<'_>) -> SamrClient<TcpStream> {
+    let ask =
+        || async { find_port(TcpStream::connect((ADDRESS, ENDPOINT_MAPPER_PORT)).await.ok()?).await.ok() };
     let port = until("the endpoint mapper names a port", LIMIT, ask).await.unwrap();
     let stream = TcpStream::connect((ADDRESS, port)).await.unwrap();
-    Samr::bind(stream, &format!("dc1.{DOMAIN}"), account, [7; 24]).await.unwrap()
+    SamrClient::bind(stream, &format!("dc1.{DOMAIN}"), account, [7; 24]).await.unwrap()
 }
 
 #[tokio::test]
@@ -52,10 +56,10 @@ async fn the_domains_rules_decide() {
     let mut samr = bind(SERVICE).await;
     let longest = "Aa1-".repeat(64);
     for (password, expected) in [
-        (format!("{PADDING}refuse").as_str(), Validation::Accepted),
-        ("Ab1-", Validation::Other(6)),
-        ("onlysmallletters", Validation::NotComplex),
-        (&longest, Validation::Accepted),
+        (format!("{PADDING}refuse").as_str(), ValidationStatus::Accepted),
+        ("Ab1-", ValidationStatus::Other(6)),
+        ("onlysmallletters", ValidationStatus::NotComplex),
+        (&longest, ValidationStatus::Accepted),
     ] {
         assert_eq!(samr.validate(PROBE, password).await.unwrap(), expected, "{password}");
     }
@@ -64,12 +68,15 @@ async fn the_domains_rules_decide() {
 
 async fn only_the_right_password_logs_on() {
     let principal = format!("{SERVICE_ACCOUNT}@{DOMAIN}");
-    for account in
-        [Account { domain: "CORP", ..SERVICE }, Account { domain: "", user: &principal, ..SERVICE }]
-    {
-        assert_eq!(bind(account).await.validate(PROBE, PADDING).await.unwrap(), Validation::Accepted);
+    for account in [
+        NtlmCredentials { domain: "CORP", ..SERVICE },
+        NtlmCredentials { domain: "", user: &principal, ..SERVICE },
+    ] {
+        assert_eq!(bind(account).await.validate(PROBE, PADDING).await.unwrap(), ValidationStatus::Accepted);
     }
-    for account in [Account { password: "wrong", ..SERVICE }, Account { user: "nobody", ..SERVICE }] {
+    for account in
+        [NtlmCredentials { password: "wrong", ..SERVICE }, NtlmCredentials { user: "nobody", ..SERVICE }]
+    {
         let result = bind(account).await.validate(PROBE, PADDING).await;
         assert!(matches!(result, Err(RpcError::AccessDenied)), "{result:?}");
     }
@@ -77,9 +84,11 @@ async fn only_the_right_password_logs_on() {
 
 async fn the_script_decides(seen: &Path) {
     let mut samr = bind(SERVICE).await;
-    for (ending, expected) in
-        [("accept", Validation::Accepted), ("refuse", Validation::NotComplex), ("ü Ж", Validation::Accepted)]
-    {
+    for (ending, expected) in [
+        ("accept", ValidationStatus::Accepted),
+        ("refuse", ValidationStatus::NotComplex),
+        ("ü Ж", ValidationStatus::Accepted),
+    ] {
         let password = format!("{PADDING}{ending}");
         assert_eq!(samr.validate(PROBE, &password).await.unwrap(), expected, "{password}");
         assert_eq!(std::fs::read_to_string(seen).unwrap(), format!("{PROBE}: {password}"));

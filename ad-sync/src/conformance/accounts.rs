@@ -1,23 +1,26 @@
 //! Conformance rules for locked, disabled and protected accounts.
 
-use super::{Checked, Finding, PLAIN, Suite, Violation, passed, refused, same, seen};
+use super::{
+    ConformanceError, ConformanceOutcome, ConformanceResult, ConformanceSuite, PLAIN_RESET, passed, refused,
+    same, seen,
+};
 use passquorum_domain::directory::UserRecord;
-use passquorum_domain::ports::{BarredReason, DirectoryReason, PasswordCheck, ResetOptions};
+use passquorum_domain::ports::{BarredReason, DirectoryErrorKind, PasswordCheck, ResetOptions};
 
-const LOCKED: PasswordCheck = PasswordCheck::Barred(BarredReason::Locked);
+const ACCOUNT_LOCKED: PasswordCheck = PasswordCheck::Barred(BarredReason::Locked);
 /// More would look like an attack to those who watch the domain.
 const MAX_WRONG_PASSWORDS: u32 = 50;
 
-impl Suite<'_> {
-    fn without_lockout(&self) -> Option<Finding> {
+impl ConformanceSuite<'_> {
+    fn without_lockout(&self) -> Option<ConformanceOutcome> {
         match self.fixture.lockout_threshold {
             0 => Some(self.without("the domain locks no account")),
             1..=MAX_WRONG_PASSWORDS => None,
-            _ => Some(Finding::Skipped("it would take more than 50 wrong passwords")),
+            _ => Some(ConformanceOutcome::Skipped("it would take more than 50 wrong passwords")),
         }
     }
 
-    pub(super) async fn lockout(&self) -> Checked {
+    pub(super) async fn lockout(&self) -> ConformanceResult {
         if let Some(skipped) = self.without_lockout() {
             return Ok(skipped);
         }
@@ -32,11 +35,11 @@ impl Suite<'_> {
         }
         self.lock_out(&user).await?;
         let rule = "a locked account does not take even the right password";
-        self.password_is(rule, &user, &known.password, LOCKED).await?;
+        self.password_is(rule, &user, &known.password, ACCOUNT_LOCKED).await?;
         passed(format!("locked after {threshold} wrong passwords"))
     }
 
-    pub(super) async fn unlock(&self) -> Checked {
+    pub(super) async fn unlock(&self) -> ConformanceResult {
         if let Some(skipped) = self.without_lockout() {
             return Ok(skipped);
         }
@@ -50,7 +53,8 @@ impl Suite<'_> {
         self.lock_out(&user).await?;
         let (_, first) = self.renewed(known).await?;
         if self.fixture.is_of_microsoft {
-            self.password_is("a reset alone leaves the account locked", &user, &first, LOCKED).await?;
+            self.password_is("a reset alone leaves the account locked", &user, &first, ACCOUNT_LOCKED)
+                .await?;
         } else {
             self.password_is(
                 "on this kind of server every reset unlocks",
@@ -69,7 +73,7 @@ impl Suite<'_> {
         passed("it does")
     }
 
-    async fn lock_out(&self, user: &UserRecord) -> Result<(), Violation> {
+    async fn lock_out(&self, user: &UserRecord) -> Result<(), ConformanceError> {
         let rule = "wrong passwords lock the account at the domain's threshold, and not before";
         let wrong = self.passwords.good()?;
         for _ in 0..self.fixture.lockout_threshold {
@@ -79,7 +83,7 @@ impl Suite<'_> {
         same(rule, &seen(rule, self.directory.read(&user.user).await)?.status.locked, &true)
     }
 
-    pub(super) async fn disabled(&self) -> Checked {
+    pub(super) async fn disabled(&self) -> ConformanceResult {
         let known = &self.fixture.disabled;
         let user = self.user(known).await?;
         let rule = "a disabled account is found, and cannot log on";
@@ -91,11 +95,13 @@ impl Suite<'_> {
         let new = self.passwords.good()?;
         let password = match self
             .directory
-            .reset_password(&user.user, &new, ResetOptions { unlock: true, ..PLAIN })
+            .reset_password(&user.user, &new, ResetOptions { unlock: true, ..PLAIN_RESET })
             .await
         {
             Ok(()) => &new,
-            outcome => refused(rule, outcome, DirectoryReason::AccountDisabled).map(|_| &known.password)?,
+            outcome => {
+                refused(rule, outcome, DirectoryErrorKind::AccountDisabled).map(|_| &known.password)?
+            }
         };
         self.password_is(rule, &user, password, PasswordCheck::Barred(BarredReason::Disabled)).await?;
         same(rule, &seen(rule, self.directory.read(&user.user).await)?.status.disabled, &true)?;
@@ -109,15 +115,15 @@ impl Suite<'_> {
         passed("barred, then it works")
     }
 
-    pub(super) async fn protected(&self) -> Checked {
+    pub(super) async fn protected(&self) -> ConformanceResult {
         let Some(known) = &self.fixture.protected else {
-            return Ok(Finding::Skipped("the test could not change the permissions of its users"));
+            return Ok(ConformanceOutcome::Skipped("the test could not change the permissions of its users"));
         };
         let user = self.user(known).await?;
         let rule = "what the access account may not do is refused, and nothing is changed";
         let new = self.passwords.good()?;
-        let denied = DirectoryReason::AccessDenied;
-        refused(rule, self.directory.reset_password(&user.user, &new, PLAIN).await, denied)?;
+        let denied = DirectoryErrorKind::AccessDenied;
+        refused(rule, self.directory.reset_password(&user.user, &new, PLAIN_RESET).await, denied)?;
         refused(rule, self.directory.unlock(&user.user).await, denied)?;
         refused(rule, self.directory.set_must_change(&user.user).await, denied)?;
         let profile = passquorum_domain::types::blob::Blob::from(vec![1]).into();

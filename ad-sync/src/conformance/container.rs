@@ -1,13 +1,13 @@
 //! The rules that every storage container must keep, as a test suite.
 
-use super::{Violation, same};
+use super::{ConformanceError, same};
 use async_trait::async_trait;
-use passquorum_domain::ports::{Container, ContainerError, Fence, Held};
+use passquorum_domain::ports::{ContainerContent, ContainerError, Fence, StorageContainer};
 use passquorum_domain::types::blob::Blob;
 
 /// An administrator who edits the container by hand.
 #[async_trait]
-pub trait OutsideEditor: Send + Sync {
+pub trait ExternalEditor: Send + Sync {
     /// Replaces the document and keeps the fence.
     async fn replace_document(&self, document: &[u8]);
     /// Deletes the container.
@@ -15,18 +15,18 @@ pub trait OutsideEditor: Send + Sync {
 }
 
 /// One container that does not exist yet, as each of these sees it.
-pub struct Parties<'a> {
-    pub one: &'a dyn Container,
+pub struct ContainerFixture<'a> {
+    pub one: &'a dyn StorageContainer,
     /// Another node of the same realm as `one`.
-    pub other: &'a dyn Container,
+    pub other: &'a dyn StorageContainer,
     /// A node of another realm that is configured with the same container.
-    pub stranger: &'a dyn Container,
-    pub editor: &'a dyn OutsideEditor,
+    pub stranger: &'a dyn StorageContainer,
+    pub editor: &'a dyn ExternalEditor,
 }
 
 /// # Errors
 /// The first broken rule.
-pub async fn verify(parties: &Parties<'_>) -> Result<(), Violation> {
+pub async fn verify(parties: &ContainerFixture<'_>) -> Result<(), ConformanceError> {
     let first = parties.beginning().await?;
     let second = parties.order(first).await?;
     let last = parties.race(second).await?;
@@ -34,9 +34,9 @@ pub async fn verify(parties: &Parties<'_>) -> Result<(), Violation> {
     parties.editor(last).await
 }
 
-const RACES: u64 = 25;
+const RACE_ROUNDS: u64 = 25;
 /// Larger than one packet, and than any attribute with a size limit takes.
-const LARGE: usize = 300 * 1024;
+const LARGE_DOCUMENT_BYTES: usize = 300 * 1024;
 
 fn fence(term: u64, index: u64) -> Fence {
     Fence { term, index }
@@ -46,8 +46,8 @@ fn document(text: &str) -> Blob {
     Blob::from(text.as_bytes())
 }
 
-impl Parties<'_> {
-    async fn beginning(&self) -> Result<Fence, Violation> {
+impl ContainerFixture<'_> {
+    async fn beginning(&self) -> Result<Fence, ConformanceError> {
         same("reading a missing container returns nothing", &held(self.one).await?, &None)?;
         let rule = "a missing container has no fence to replace";
         refused(rule, self.one.swap(Some(fence(1, 1)), fence(1, 2), &document("x")).await)?;
@@ -57,10 +57,10 @@ impl Parties<'_> {
         self.contest(rule, None, [fence(1, 5), fence(2, 6)]).await
     }
 
-    async fn order(&self, first: Fence) -> Result<Fence, Violation> {
+    async fn order(&self, first: Fence) -> Result<Fence, ConformanceError> {
         let rule = "a higher fence replaces a lower one of any node, and the document is kept byte for byte";
         let second = fence(3, 7);
-        let large = document(&"\u{e4}\0".repeat(LARGE / 3));
+        let large = document(&"\u{e4}\0".repeat(LARGE_DOCUMENT_BYTES / 3));
         done(rule, self.other.swap(Some(first), second, &large).await)?;
         self.holds(rule, second, &large).await?;
 
@@ -79,10 +79,10 @@ impl Parties<'_> {
         Ok(second)
     }
 
-    async fn race(&self, start: Fence) -> Result<Fence, Violation> {
+    async fn race(&self, start: Fence) -> Result<Fence, ConformanceError> {
         let rule = "of two writers that read the same fence one wins, with the lower or the higher new fence";
         let mut last = start;
-        for step in 1..=RACES {
+        for step in 1..=RACE_ROUNDS {
             let fences = [fence(10 + step, 1 + step % 2), fence(10 + step, 2 - step % 2)];
             last = self.contest(rule, Some(last), fences).await?;
         }
@@ -95,7 +95,7 @@ impl Parties<'_> {
         rule: &'static str,
         seen: Option<Fence>,
         fences: [Fence; 2],
-    ) -> Result<Fence, Violation> {
+    ) -> Result<Fence, ConformanceError> {
         let [left, right] = fences;
         let documents = [document(&left.to_string()), document(&right.to_string())];
         let [of_left, of_right] = &documents;
@@ -113,12 +113,12 @@ impl Parties<'_> {
         Ok(kept)
     }
 
-    async fn stranger(&self, last: Fence) -> Result<(), Violation> {
+    async fn stranger(&self, last: Fence) -> Result<(), ConformanceError> {
         let rule = "another realm's container is foreign, and is never overwritten";
         let before = held(self.one).await?;
         match self.stranger.read().await {
             Err(ContainerError::Foreign(_)) => {}
-            other => return Err(Violation { rule, seen: format!("{other:?}") }),
+            other => return Err(ConformanceError { rule, seen: format!("{other:?}") }),
         }
         for seen in [None, Some(last)] {
             refused(rule, self.stranger.swap(seen, fence(999, 9), &document("stranger")).await)?;
@@ -126,7 +126,7 @@ impl Parties<'_> {
         same(rule, &held(self.one).await?, &before)
     }
 
-    async fn editor(&self, last: Fence) -> Result<(), Violation> {
+    async fn editor(&self, last: Fence) -> Result<(), ConformanceError> {
         let rule = "a document that an administrator changed can be restored under the same fence";
         self.editor.replace_document(b"edited").await;
         self.holds(rule, last, &document("edited")).await?;
@@ -142,8 +142,8 @@ impl Parties<'_> {
         self.holds(rule, fence(200, 2), &document("again")).await
     }
 
-    async fn holds(&self, rule: &'static str, fence: Fence, document: &Blob) -> Result<(), Violation> {
-        let expected = Some(Held { fence, document: document.clone() });
+    async fn holds(&self, rule: &'static str, fence: Fence, document: &Blob) -> Result<(), ConformanceError> {
+        let expected = Some(ContainerContent { fence, document: document.clone() });
         for reader in [self.one, self.other] {
             same(rule, &held(reader).await?, &expected)?;
         }
@@ -151,16 +151,16 @@ impl Parties<'_> {
     }
 }
 
-async fn held(container: &dyn Container) -> Result<Option<Held>, Violation> {
+async fn held(container: &dyn StorageContainer) -> Result<Option<ContainerContent>, ConformanceError> {
     let rule = "a container can be read";
-    container.read().await.map_err(|error| Violation { rule, seen: format!("{error} ({error:?})") })
+    container.read().await.map_err(|error| ConformanceError { rule, seen: format!("{error} ({error:?})") })
 }
 
-fn done(rule: &'static str, outcome: Result<(), ContainerError>) -> Result<(), Violation> {
-    outcome.map_err(|error| Violation { rule, seen: format!("{error} ({error:?})") })
+fn done(rule: &'static str, outcome: Result<(), ContainerError>) -> Result<(), ConformanceError> {
+    outcome.map_err(|error| ConformanceError { rule, seen: format!("{error} ({error:?})") })
 }
 
 /// Expects that the container refused the write, since its fence was not the expected one.
-fn refused(rule: &'static str, outcome: Result<(), ContainerError>) -> Result<(), Violation> {
+fn refused(rule: &'static str, outcome: Result<(), ContainerError>) -> Result<(), ConformanceError> {
     same(rule, &outcome, &Err(ContainerError::Changed))
 }

@@ -1,17 +1,21 @@
 //! Conformance rules for lists of users.
 
-use super::{Checked, Suite, Violation, passed, refused, same, seen};
+use super::{ConformanceError, ConformanceResult, ConformanceSuite, passed, refused, same, seen};
 use passquorum_domain::directory::{DistinguishedName, ListedUser, UserRecord};
 use passquorum_domain::policy::profile::{ProfileValue, RequirementsDigest};
-use passquorum_domain::ports::{DirectoryReason, HavingProfile, Listing};
+use passquorum_domain::ports::{DirectoryErrorKind, ProfileFilter, UserFilter};
 use passquorum_domain::types::blob::Blob;
 
-impl Suite<'_> {
-    pub(super) fn everybody(&self) -> Listing {
-        Listing { below: self.fixture.listed.clone(), ..Listing::default() }
+impl ConformanceSuite<'_> {
+    pub(super) fn everybody(&self) -> UserFilter {
+        UserFilter { below: self.fixture.listed.clone(), ..UserFilter::default() }
     }
 
-    async fn listed(&self, rule: &'static str, listing: &Listing) -> Result<Vec<ListedUser>, Violation> {
+    async fn listed(
+        &self,
+        rule: &'static str,
+        listing: &UserFilter,
+    ) -> Result<Vec<ListedUser>, ConformanceError> {
         let mut pages = seen(rule, self.directory.list(listing).await)?;
         let mut users = Vec::new();
         while let Some(page) = seen(rule, pages.next().await)? {
@@ -25,14 +29,14 @@ impl Suite<'_> {
     async fn counted(
         &self,
         rule: &'static str,
-        listing: &Listing,
+        listing: &UserFilter,
         users: &[&UserRecord],
-    ) -> Result<Vec<usize>, Violation> {
+    ) -> Result<Vec<usize>, ConformanceError> {
         let listed = self.listed(rule, listing).await?;
         Ok(users.iter().map(|user| listed.iter().filter(|one| is(one, user)).count()).collect())
     }
 
-    pub(super) async fn lists(&self) -> Checked {
+    pub(super) async fn lists(&self) -> ConformanceResult {
         let fixture = self.fixture;
         let ordinary = self.user(&fixture.ordinary).await?;
         let nested = self.user(&fixture.nested).await?;
@@ -46,7 +50,7 @@ impl Suite<'_> {
         let parent = ordinary.dn.as_str().split_once(',').map_or("", |(_, parent)| parent);
         for (below, expected) in [(parent, vec![1, 1, 1]), (ordinary.dn.as_str(), vec![1, 0, 0])] {
             let below = DistinguishedName::parse(below).ok();
-            let listing = Listing { below, ..self.everybody() };
+            let listing = UserFilter { below, ..self.everybody() };
             same(rule, &self.counted(rule, &listing, &users).await?, &expected)?;
         }
 
@@ -60,18 +64,18 @@ impl Suite<'_> {
                 let groups = self.directory.belonging(user, std::slice::from_ref(group), &[]).await;
                 expected.push(seen(rule, groups)?.to.len());
             }
-            let listing = Listing { member_of: Some(group.clone()), ..self.everybody() };
+            let listing = UserFilter { member_of: Some(group.clone()), ..self.everybody() };
             same(rule, &self.counted(rule, &listing, &users).await?, &expected)?;
         }
         let rule = "a list of a missing group is an error";
         let nothing = DistinguishedName::parse(&format!("CN=nothing-of-that-name,{parent}")).ok();
-        let listing = Listing { member_of: nothing, ..self.everybody() };
-        refused(rule, self.directory.list(&listing).await.map(drop), DirectoryReason::NotFound)?;
+        let listing = UserFilter { member_of: nothing, ..self.everybody() };
+        refused(rule, self.directory.list(&listing).await.map(drop), DirectoryErrorKind::NotFound)?;
 
         let rule = "a list of users with a profile contains exactly those";
         let profile = Blob::from(vec![7]).into();
         let user = &ordinary.user;
-        let listing = Listing { profile: HavingProfile::Anywhere, ..self.everybody() };
+        let listing = UserFilter { profile: ProfileFilter::InEitherAttribute, ..self.everybody() };
         seen(rule, self.write_profile(user, None, Some(&profile)).await)?;
         same(rule, &self.counted(rule, &listing, &users).await?, &vec![1, 0, 0])?;
         seen(rule, self.write_profile(user, Some(&profile), None).await)?;
@@ -85,7 +89,7 @@ impl Suite<'_> {
             (&made, RequirementsDigest::NONE, vec![1, 0, 0]),
             (&profile, requirements, vec![0, 0, 0]),
         ] {
-            let listing = Listing { profile: HavingProfile::MadeUnderOthers(asked), ..self.everybody() };
+            let listing = UserFilter { profile: ProfileFilter::DigestOtherThan(asked), ..self.everybody() };
             seen(rule, self.write_profile(user, None, Some(profile)).await)?;
             same(rule, &self.counted(rule, &listing, &users).await?, &expected)?;
             seen(rule, self.write_profile(user, Some(profile), None).await)?;

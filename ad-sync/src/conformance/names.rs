@@ -1,15 +1,15 @@
 //! Conformance rules for finding users, groups and containers.
 
-use super::{Checked, Suite, Violation, passed, refused, same, seen, typed};
+use super::{ConformanceError, ConformanceResult, ConformanceSuite, passed, refused, same, seen, typed};
 use passquorum_domain::directory::{
     AccountStatus, DistinguishedName, LoginName, ObjectGuid, PersonQuery, UserRecord, UserRef, implicit_upn,
 };
-use passquorum_domain::policy::scope::Belonging;
-use passquorum_domain::ports::{DirectoryReason, Found};
+use passquorum_domain::policy::scope::ScopeMemberships;
+use passquorum_domain::ports::{DirectoryErrorKind, UserLookup};
 use std::collections::BTreeSet;
 
-impl Suite<'_> {
-    pub(super) async fn names(&self) -> Checked {
+impl ConformanceSuite<'_> {
+    pub(super) async fn names(&self) -> ConformanceResult {
         let known = &self.fixture.ordinary;
         let user = self.user(known).await?;
         let rule = "every name of a user, in any case, finds the same user";
@@ -40,25 +40,25 @@ impl Suite<'_> {
             (by("mail", "*"), false),
         ] {
             let found = seen(rule, self.directory.find(&name).await)?;
-            let expected = if leads { Found::One(Box::new(user.clone())) } else { Found::Nobody };
+            let expected = if leads { UserLookup::One(Box::new(user.clone())) } else { UserLookup::NotFound };
             same(rule, &found, &expected)?;
         }
         let shared = by("mail", &self.fixture.shared_mail);
-        same(rule, &seen(rule, self.directory.find(&shared).await)?, &Found::Several)?;
+        same(rule, &seen(rule, self.directory.find(&shared).await)?, &UserLookup::Ambiguous)?;
 
         let rule = "a search by address keeps to the limit and treats filter syntax as text";
         let search = async |query: PersonQuery, most| {
             let found = seen(rule, self.directory.search(&query, &["mail"], most).await)?;
-            Ok::<_, Violation>(
+            Ok::<_, ConformanceError>(
                 found.into_iter().map(|one| (one.record.user.guid, one.shown)).collect::<Vec<_>>(),
             )
         };
         let mine = vec![(user.user.guid, vec![known.mail.clone()])];
-        same(rule, &search(PersonQuery::Mail(known.mail.to_uppercase()), 9).await?, &mine)?;
-        let shared = PersonQuery::Mail(self.fixture.shared_mail.clone());
+        same(rule, &search(PersonQuery::Email(known.mail.to_uppercase()), 9).await?, &mine)?;
+        let shared = PersonQuery::Email(self.fixture.shared_mail.clone());
         same(rule, &search(shared.clone(), 9).await?.len(), &2)?;
         same(rule, &search(shared, 1).await?.len(), &1)?;
-        for unmatched in [PersonQuery::Mail("*".to_owned()), PersonQuery::Names(vec!["*)(cn=".to_owned()])] {
+        for unmatched in [PersonQuery::Email("*".to_owned()), PersonQuery::Names(vec!["*)(cn=".to_owned()])] {
             same(rule, &search(unmatched, 9).await?, &Vec::new())?;
         }
 
@@ -67,16 +67,20 @@ impl Suite<'_> {
         for name in
             ["*", &start, "*)(objectClass=*", "nobody-has-this", "nobody@has.this", "*@*", "dc1$", "\u{fffd}"]
         {
-            same(rule, &seen(rule, self.directory.find(&typed(name)?).await)?, &Found::Nobody)?;
+            same(rule, &seen(rule, self.directory.find(&typed(name)?).await)?, &UserLookup::NotFound)?;
         }
         let rule = "a name that two users have finds neither";
         let shared = typed(&self.fixture.shared_mail)?;
-        same(rule, &seen(rule, self.directory.find(&shared).await)?, &Found::Several)?;
+        same(rule, &seen(rule, self.directory.find(&shared).await)?, &UserLookup::Ambiguous)?;
 
         let rule = "an address that is one user's UPN and another's mail address finds the user with the UPN";
         if self.fixture.is_of_microsoft {
             let owner = &self.fixture.strict;
-            same(rule, &seen(rule, self.directory.find(&by("mail", &owner.upn)).await)?, &Found::Several)?;
+            same(
+                rule,
+                &seen(rule, self.directory.find(&by("mail", &owner.upn)).await)?,
+                &UserLookup::Ambiguous,
+            )?;
             same(rule, &self.one(&owner.upn.to_uppercase()).await?.account, &owner.account)?;
         }
 
@@ -90,11 +94,11 @@ impl Suite<'_> {
         same(rule, &found, &vec![("mail", known.mail.as_str()), ("sAMAccountName", user.account.as_str())])?;
         let unknown = UserRef { guid: ObjectGuid([7; 16]), ..user.user };
         let rule = "reading an unknown identity is an error";
-        refused(rule, self.directory.read(&unknown).await, DirectoryReason::NotFound)?;
+        refused(rule, self.directory.read(&unknown).await, DirectoryErrorKind::NotFound)?;
         passed(if upn.is_some() { "found by account, UPN and email" } else { "found by account and email" })
     }
 
-    pub(super) async fn groups(&self) -> Checked {
+    pub(super) async fn groups(&self) -> ConformanceResult {
         let fixture = self.fixture;
         let ask = [&fixture.outer_group, &fixture.inner_group, &fixture.other_group];
         let ask: Vec<DistinguishedName> = ask.into_iter().chain(&fixture.primary_group).cloned().collect();
@@ -127,14 +131,18 @@ impl Suite<'_> {
         same(
             rule,
             &belonging,
-            &Belonging { to: vec![fixture.outer_group.clone()], gone: vec![gone], ..Belonging::default() },
+            &ScopeMemberships {
+                to: vec![fixture.outer_group.clone()],
+                gone: vec![gone],
+                ..ScopeMemberships::default()
+            },
         )?;
         let rule = "missing objects are reported, be they groups, containers or users";
         let people = dn(rule, ordinary.dn.as_str().split_once(',').unwrap_or_default().1)?;
         let names = [asked.to_vec(), vec![people, ordinary.dn.clone()]].concat();
         same(rule, &seen(rule, self.directory.missing(&names).await)?, &vec![asked[0].clone()])?;
         let none = seen(rule, self.directory.belonging(&ordinary, &[], &[]).await)?;
-        same("an ordinary user is not protected", &none, &Belonging::default())?;
+        same("an ordinary user is not protected", &none, &ScopeMemberships::default())?;
         passed(if fixture.primary_group.is_some() {
             "all three count"
         } else {
@@ -142,7 +150,7 @@ impl Suite<'_> {
         })
     }
 
-    pub(super) async fn containers(&self) -> Checked {
+    pub(super) async fn containers(&self) -> ConformanceResult {
         let rule = "a user belongs to each container above, in any spelling, and missing ones are reported";
         let user = self.user(&self.fixture.ordinary).await?;
         let (_, around) = user.dn.as_str().split_once(',').unwrap_or_default();
@@ -156,7 +164,7 @@ impl Suite<'_> {
         same(
             rule,
             &belonging,
-            &Belonging { to: vec![parent, spelled], gone: vec![gone], ..Belonging::default() },
+            &ScopeMemberships { to: vec![parent, spelled], gone: vec![gone], ..ScopeMemberships::default() },
         )?;
         passed("it does")
     }
@@ -166,11 +174,11 @@ impl Suite<'_> {
         rule: &'static str,
         user: &UserRecord,
         asked: &[DistinguishedName],
-    ) -> Result<Vec<DistinguishedName>, Violation> {
+    ) -> Result<Vec<DistinguishedName>, ConformanceError> {
         Ok(seen(rule, self.directory.belonging(user, asked, &[]).await)?.to)
     }
 }
 
-fn dn(rule: &'static str, text: &str) -> Result<DistinguishedName, Violation> {
-    DistinguishedName::parse(text).map_err(|error| Violation { rule, seen: error.to_string() })
+fn dn(rule: &'static str, text: &str) -> Result<DistinguishedName, ConformanceError> {
+    DistinguishedName::parse(text).map_err(|error| ConformanceError { rule, seen: error.to_string() })
 }

@@ -1,6 +1,6 @@
 //! Conformance rules for the search of groups and OUs.
 
-use super::{Checked, Suite, Violation, passed, same, seen};
+use super::{ConformanceError, ConformanceResult, ConformanceSuite, passed, same, seen};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::{ObjectKind, ObjectQuery};
 
@@ -8,10 +8,10 @@ fn own_name(dn: &DistinguishedName) -> &str {
     dn.as_str().split(['=', ',']).nth(1).unwrap_or_default()
 }
 
-impl Suite<'_> {
-    pub(super) async fn objects(&self) -> Checked {
+impl ConformanceSuite<'_> {
+    pub(super) async fn objects(&self) -> ConformanceResult {
         let ou = self.user(&self.fixture.ordinary).await?.dn.parent();
-        let ou = ou.ok_or(Violation { rule: "a user is in an OU", seen: String::new() })?;
+        let ou = ou.ok_or(ConformanceError { rule: "a user is in an OU", seen: String::new() })?;
         let group = &self.fixture.outer_group;
         for (object, kind, other) in
             [(group, ObjectKind::Group, ObjectKind::Ou), (&ou, ObjectKind::Ou, ObjectKind::Group)]

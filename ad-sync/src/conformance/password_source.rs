@@ -1,15 +1,15 @@
 //! Passwords for the suite's users. On a customer's domain these are real accounts, so no password may be guessable.
 
-use super::Violation;
+use super::ConformanceError;
 use passquorum_domain::authentication::secret::Password;
 use sha2::{Digest as _, Sha256};
 use std::sync::atomic::{AtomicU64, Ordering};
 
 const LOWER_CASE: &[u8] = b"bcdfghjkmnpqrstvwxz";
 /// Taking turns, these meet a domain's complexity and the usual rules of a filter: no word, no repetition and no sequence.
-const KINDS: [&[u8]; 4] = [b"BCDFGHJKLMNPQRSTVWXZ", b"23456789", LOWER_CASE, b"!#%+-.:=?_"];
+const CHARACTER_CLASSES: [&[u8]; 4] = [b"BCDFGHJKLMNPQRSTVWXZ", b"23456789", LOWER_CASE, b"!#%+-.:=?_"];
 /// About 74 bits.
-const USUAL_LENGTH: u32 = 20;
+const DEFAULT_LENGTH: u32 = 20;
 
 pub(crate) struct PasswordSource {
     seed: [u8; 32],
@@ -19,7 +19,7 @@ pub(crate) struct PasswordSource {
 
 impl PasswordSource {
     pub(crate) fn new(seed: [u8; 32]) -> Self {
-        Self { seed, drawn: AtomicU64::new(0), length: USUAL_LENGTH }
+        Self { seed, drawn: AtomicU64::new(0), length: DEFAULT_LENGTH }
     }
 
     pub(crate) fn require(&mut self, min_length: u32) {
@@ -27,23 +27,23 @@ impl PasswordSource {
     }
 
     /// A new one that the domain's rules accept.
-    pub(crate) fn good(&self) -> Result<Password, Violation> {
+    pub(crate) fn good(&self) -> Result<Password, ConformanceError> {
         self.of_length(self.length)
     }
 
-    pub(super) fn of_length(&self, length: u32) -> Result<Password, Violation> {
-        self.draw(&KINDS, length, "")
+    pub(super) fn of_length(&self, length: u32) -> Result<Password, ConformanceError> {
+        self.draw(&CHARACTER_CLASSES, length, "")
     }
 
-    pub(super) fn lower_case(&self) -> Result<Password, Violation> {
+    pub(super) fn lower_case(&self) -> Result<Password, ConformanceError> {
         self.draw(&[LOWER_CASE], self.length, "")
     }
 
-    pub(super) fn ending_with(&self, end: &str) -> Result<Password, Violation> {
-        self.draw(&KINDS, self.length, end)
+    pub(super) fn ending_with(&self, end: &str) -> Result<Password, ConformanceError> {
+        self.draw(&CHARACTER_CLASSES, self.length, end)
     }
 
-    fn draw(&self, kinds: &[&[u8]], length: u32, end: &str) -> Result<Password, Violation> {
+    fn draw(&self, kinds: &[&[u8]], length: u32, end: &str) -> Result<Password, ConformanceError> {
         let character = |kind: &&[u8]| {
             let number = self.drawn.fetch_add(1, Ordering::Relaxed).to_le_bytes();
             let hash: [u8; 32] = Sha256::new().chain_update(self.seed).chain_update(number).finalize().into();
@@ -53,6 +53,6 @@ impl PasswordSource {
         };
         let drawn = kinds.iter().cycle().take(length as usize).filter_map(character);
         Password::parse(drawn.chain(end.chars()).collect())
-            .map_err(|error| Violation { rule: "passwords parse", seen: error.to_string() })
+            .map_err(|error| ConformanceError { rule: "passwords parse", seen: error.to_string() })
     }
 }

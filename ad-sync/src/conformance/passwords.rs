@@ -3,47 +3,54 @@
 //! No rule says that the replaced password stops working: a domain controller may accept it for another hour
 //! (`OldPasswordAllowedPeriod` of Windows, `old password allowed period` of Samba).
 
-use super::{Checked, Finding, KnownUser, PLAIN, Suite, Violation, passed, refused, same, seen};
+use super::{
+    ConformanceError, ConformanceOutcome, ConformanceResult, ConformanceSuite, FixtureUser, PLAIN_RESET,
+    passed, refused, same, seen,
+};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{DomainPasswordAges, UserRecord};
-use passquorum_domain::ports::{DirectoryError, DirectoryReason, PasswordCheck, ResetOptions};
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, PasswordCheck, ResetOptions};
 
-const STAYS_YOUNG: Finding = Finding::Skipped("the policy has a minimum age, and never demands a change");
+const SKIPPED_FOR_MIN_AGE: ConformanceOutcome =
+    ConformanceOutcome::Skipped("the policy has a minimum age, and never demands a change");
 const NO_HISTORY: &str = "the domain keeps no password history";
 
-fn breaks_a_rule(rule: &'static str, outcome: Result<(), DirectoryError>) -> Result<(), Violation> {
+fn breaks_a_rule(rule: &'static str, outcome: Result<(), DirectoryError>) -> Result<(), ConformanceError> {
     match outcome {
         Err(error) if error.reason.refuses_password() => Ok(()),
-        other => refused(rule, other, DirectoryReason::PasswordPolicy).map(drop),
+        other => refused(rule, other, DirectoryErrorKind::PasswordPolicy).map(drop),
     }
 }
 
-impl Suite<'_> {
+impl ConformanceSuite<'_> {
     /// The user with a new password, so that a check does not depend on how the one before has ended.
-    pub(super) async fn renewed(&self, known: &KnownUser) -> Result<(UserRecord, Password), Violation> {
+    pub(super) async fn renewed(
+        &self,
+        known: &FixtureUser,
+    ) -> Result<(UserRecord, Password), ConformanceError> {
         let user = self.user(known).await?;
         let new = self.passwords.good()?;
         let rule = "a reset replaces the password";
-        seen(rule, self.directory.reset_password(&user.user, &new, PLAIN).await)?;
+        seen(rule, self.directory.reset_password(&user.user, &new, PLAIN_RESET).await)?;
         Ok((user, new))
     }
 
-    async fn ages(&self, user: &UserRecord) -> Result<DomainPasswordAges, Violation> {
+    async fn ages(&self, user: &UserRecord) -> Result<DomainPasswordAges, ConformanceError> {
         seen("the password's minimum age can be read", self.directory.password_ages(&user.user).await)
     }
 
     /// A password that must be changed has no minimum age. Returns whether the password can be changed now.
-    async fn lift_minimum_age(&self, user: &UserRecord) -> Result<bool, Violation> {
+    async fn lift_minimum_age(&self, user: &UserRecord) -> Result<bool, ConformanceError> {
         if self.ages(user).await?.least.is_none() && !self.hides_policy() {
             return Ok(true);
         }
         match self.directory.set_must_change(&user.user).await {
-            Err(error) if error.reason == DirectoryReason::NeverDemanded => Ok(false),
+            Err(error) if error.reason == DirectoryErrorKind::NeverDemanded => Ok(false),
             outcome => seen("a change at the next logon can be required", outcome).map(|()| true),
         }
     }
 
-    pub(super) async fn rules(&self) -> Checked {
+    pub(super) async fn rules(&self) -> ConformanceResult {
         let rule = "the access account reads the user's password rules";
         let user = self.user(&self.fixture.ordinary).await?;
         let rules = seen(rule, self.directory.password_rules(&user.user).await)?;
@@ -53,9 +60,9 @@ impl Suite<'_> {
         passed(format!("length {}, history {}, complexity {complexity}", rules.min_length, rules.history))
     }
 
-    pub(super) async fn fine_grained_rules(&self) -> Checked {
+    pub(super) async fn fine_grained_rules(&self) -> ConformanceResult {
         let Some(rules) = &self.fixture.strict_rules else {
-            return Ok(Finding::Skipped("a PSO would have to be created outside the test's OU"));
+            return Ok(ConformanceOutcome::Skipped("a PSO would have to be created outside the test's OU"));
         };
         let rule = "the rules of the user's PSO can be read";
         let user = self.user(&self.fixture.strict).await?;
@@ -63,13 +70,13 @@ impl Suite<'_> {
         same(rule, &seen(rule, self.directory.password_owner(&user.user).await)?.rules, rules)?;
         let rule = "a reset obeys the user's PSO";
         let short = self.passwords.of_length(rules.min_length.saturating_sub(1))?;
-        breaks_a_rule(rule, self.directory.reset_password(&user.user, &short, PLAIN).await)?;
+        breaks_a_rule(rule, self.directory.reset_password(&user.user, &short, PLAIN_RESET).await)?;
         let long = self.passwords.of_length(rules.min_length)?;
-        seen(rule, self.directory.reset_password(&user.user, &long, PLAIN).await)?;
+        seen(rule, self.directory.reset_password(&user.user, &long, PLAIN_RESET).await)?;
         passed(format!("length {}", rules.min_length))
     }
 
-    pub(super) async fn resets(&self) -> Checked {
+    pub(super) async fn resets(&self) -> ConformanceResult {
         let known = &self.fixture.ordinary;
         let user = self.user(known).await?;
         let rule = "the present password is right, and another is wrong";
@@ -77,23 +84,23 @@ impl Suite<'_> {
         self.password_is(rule, &user, &self.passwords.good()?, PasswordCheck::Wrong).await?;
         // Where one wrong password locks, this must not keep the others from running.
         let new = self.passwords.good()?;
-        let options = ResetOptions { unlock: self.fixture.lockout_threshold == 1, ..PLAIN };
+        let options = ResetOptions { unlock: self.fixture.lockout_threshold == 1, ..PLAIN_RESET };
         let rule = "a reset replaces the password";
         seen(rule, self.directory.reset_password(&user.user, &new, options).await)?;
         self.password_is(rule, &user, &new, PasswordCheck::Right).await?;
         passed("it works")
     }
 
-    pub(super) async fn characters(&self) -> Checked {
+    pub(super) async fn characters(&self) -> ConformanceResult {
         let rule = "a reset replaces the password, whatever characters it has";
         let user = self.user(&self.fixture.ordinary).await?;
         let new = self.passwords.ending_with("ü \"<&\\> 🔑")?;
-        seen(rule, self.directory.reset_password(&user.user, &new, PLAIN).await)?;
+        seen(rule, self.directory.reset_password(&user.user, &new, PLAIN_RESET).await)?;
         self.password_is(rule, &user, &new, PasswordCheck::Right).await?;
         passed("they work")
     }
 
-    pub(super) async fn poor_passwords(&self) -> Checked {
+    pub(super) async fn poor_passwords(&self) -> ConformanceResult {
         let rules = &self.fixture.rules;
         let short = (rules.min_length > 1).then(|| self.passwords.of_length(rules.min_length - 1));
         let poor: Vec<_> =
@@ -105,17 +112,17 @@ impl Suite<'_> {
         for poor in poor {
             let rule = "a reset to a short or simple password is refused by the rules";
             let poor = poor?;
-            breaks_a_rule(rule, self.directory.reset_password(&user.user, &poor, PLAIN).await)?;
+            breaks_a_rule(rule, self.directory.reset_password(&user.user, &poor, PLAIN_RESET).await)?;
         }
         self.password_is("a refused reset changes nothing", &user, &present, PasswordCheck::Right).await?;
         passed("refused by the rules")
     }
 
-    pub(super) async fn forced_change(&self) -> Checked {
+    pub(super) async fn forced_change(&self) -> ConformanceResult {
         let user = self.user(&self.fixture.ordinary).await?;
         let demanded = self.directory.set_must_change(&user.user).await;
-        if demanded.is_err_and(|error| error.reason == DirectoryReason::NeverDemanded) {
-            return Ok(Finding::Skipped("the password policy never demands a change"));
+        if demanded.is_err_and(|error| error.reason == DirectoryErrorKind::NeverDemanded) {
+            return Ok(ConformanceOutcome::Skipped("the password policy never demands a change"));
         }
         let rule = "a reset can require a change at the next logon";
         let temporary = self.passwords.good()?;
@@ -134,12 +141,12 @@ impl Suite<'_> {
         passed("it does")
     }
 
-    pub(super) async fn changes(&self) -> Checked {
+    pub(super) async fn changes(&self) -> ConformanceResult {
         let known = &self.fixture.changing;
         let user = self.user(known).await?;
         let new = self.passwords.good()?;
         if !self.lift_minimum_age(&user).await? {
-            return Ok(STAYS_YOUNG);
+            return Ok(SKIPPED_FOR_MIN_AGE);
         }
         let rule = "a change replaces the password";
         seen(rule, self.directory.change_password(&user.user, &known.password, &new).await)?;
@@ -156,18 +163,18 @@ impl Suite<'_> {
             .directory
             .change_password(&user.user, &self.passwords.good()?, &self.passwords.good()?)
             .await;
-        refused(rule, outcome, DirectoryReason::WrongPassword)?;
+        refused(rule, outcome, DirectoryErrorKind::WrongPassword)?;
         passed("it works; a wrong old one is refused")
     }
 
-    pub(super) async fn history(&self) -> Checked {
+    pub(super) async fn history(&self) -> ConformanceResult {
         if self.fixture.rules.history == 0 {
             return Ok(self.without(NO_HISTORY));
         }
         let (_, former) = self.renewed(&self.fixture.nested).await?;
         let (user, present) = self.renewed(&self.fixture.nested).await?;
         if !self.lift_minimum_age(&user).await? {
-            return Ok(STAYS_YOUNG);
+            return Ok(SKIPPED_FOR_MIN_AGE);
         }
         let rule = "a change to the present or a former password is refused by the rules";
         // The present password is the first of the history.
@@ -179,21 +186,23 @@ impl Suite<'_> {
         passed("refused by the rules")
     }
 
-    pub(super) async fn history_of_resets(&self) -> Checked {
+    pub(super) async fn history_of_resets(&self) -> ConformanceResult {
         if self.fixture.rules.history == 0 {
             return Ok(self.without(NO_HISTORY));
         }
         if !self.ages(&self.user(&self.fixture.nested).await?).await?.resets_obey_history {
-            return Ok(Finding::Skipped("the controller lacks the control for policy hints, as Samba does"));
+            return Ok(ConformanceOutcome::Skipped(
+                "the controller lacks the control for policy hints, as Samba does",
+            ));
         }
         let (user, present) = self.renewed(&self.fixture.nested).await?;
         self.lift_minimum_age(&user).await?;
         let rule = "a reset to the present password is refused by the rules";
-        breaks_a_rule(rule, self.directory.reset_password(&user.user, &present, PLAIN).await)?;
+        breaks_a_rule(rule, self.directory.reset_password(&user.user, &present, PLAIN_RESET).await)?;
         passed("refused by the rules")
     }
 
-    pub(super) async fn minimum_age(&self) -> Checked {
+    pub(super) async fn minimum_age(&self) -> ConformanceResult {
         if self.ages(&self.user(&self.fixture.nested).await?).await?.least.is_none() {
             return Ok(self.without("the domain has no minimum password age"));
         }
@@ -205,7 +214,7 @@ impl Suite<'_> {
         )?;
         let rule = "a user who has forgotten a young password can still reset it";
         let new = self.passwords.good()?;
-        seen(rule, self.directory.reset_password(&user.user, &new, PLAIN).await)?;
+        seen(rule, self.directory.reset_password(&user.user, &new, PLAIN_RESET).await)?;
         self.password_is(rule, &user, &new, PasswordCheck::Right).await?;
         passed("refused; a reset works")
     }

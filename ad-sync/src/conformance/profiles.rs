@@ -1,16 +1,16 @@
 //! Conformance rules for the profile attribute.
 
-use super::{Checked, Finding, Suite, passed, refused, same, seen};
+use super::{ConformanceOutcome, ConformanceResult, ConformanceSuite, passed, refused, same, seen};
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::profile::ProfileValue;
-use passquorum_domain::ports::{DirectoryError, DirectoryReason};
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind};
 use passquorum_domain::types::blob::Blob;
 
 fn hinted(bytes: Vec<u8>) -> ProfileValue {
     ProfileValue { sealed: Blob::from(bytes), digest: "0123456789abcdef".parse().ok() }
 }
 
-impl Suite<'_> {
+impl ConformanceSuite<'_> {
     /// Writes as a caller that expects this value.
     pub(super) async fn write_profile(
         &self,
@@ -27,11 +27,11 @@ impl Suite<'_> {
         self.directory.read_profile(user).await.map(|held| held.value)
     }
 
-    pub(super) async fn profiles(&self) -> Checked {
+    pub(super) async fn profiles(&self) -> ConformanceResult {
         let user = self.user(&self.fixture.changing).await?.user;
         let first: ProfileValue = Blob::from((0..=255).collect::<Vec<u8>>()).into();
         let second = hinted(vec![0xA5; self.fixture.profile_bytes]);
-        let changed = DirectoryReason::Changed;
+        let changed = DirectoryErrorKind::Changed;
 
         let rule = "a profile that was never written is absent";
         same(rule, &seen(rule, self.profile(&user).await)?, &None)?;
@@ -75,12 +75,12 @@ impl Suite<'_> {
     }
 
     /// Only the version of the attribute shows whether a value is the one that was written last.
-    pub(super) async fn profile_versions(&self) -> Checked {
+    pub(super) async fn profile_versions(&self) -> ConformanceResult {
         let user = &self.user(&self.fixture.strict).await?.user;
         let rule = "a profile is read with the attribute's version";
         let before = seen(rule, self.directory.read_profile(user).await)?;
         if before.at.version.is_none() || before.next.version.is_none() {
-            return Ok(Finding::Skipped(if self.fixture.is_of_microsoft {
+            return Ok(ConformanceOutcome::Skipped(if self.fixture.is_of_microsoft {
                 "the access account may not read replPropertyMetaData"
             } else {
                 "this kind of server does not count the writes of an attribute"
@@ -112,7 +112,7 @@ impl Suite<'_> {
 
         let rule = "a profile that was sealed over an earlier version is refused";
         let stale = self.directory.write_profile(user, &back, Some(&first)).await;
-        refused(rule, stale, DirectoryReason::Changed)?;
+        refused(rule, stale, DirectoryErrorKind::Changed)?;
         seen(rule, self.write_profile(user, Some(&second), None).await)?;
         passed("noticed")
     }

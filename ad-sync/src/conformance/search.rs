@@ -1,11 +1,11 @@
 //! Conformance rules for the searches of operators.
 
-use super::{Checked, Suite, Violation, passed, same, seen};
+use super::{ConformanceError, ConformanceResult, ConformanceSuite, passed, same, seen};
 use passquorum_domain::directory::PersonQuery;
-use passquorum_domain::ports::Listing;
+use passquorum_domain::ports::UserFilter;
 
-impl Suite<'_> {
-    pub(super) async fn searches(&self) -> Checked {
+impl ConformanceSuite<'_> {
+    pub(super) async fn searches(&self) -> ConformanceResult {
         let known = &self.fixture.ordinary;
         let rule = "the quick search finds the beginning of a name, and the slow one any part";
         let start = known.mail.to_uppercase();
@@ -22,7 +22,8 @@ impl Suite<'_> {
 
         let rule = "a list has the searched values on request only";
         for (searched, expected) in [(true, Some(known.mail.clone())), (false, None)] {
-            let mut pages = seen(rule, self.directory.list(&Listing { searched, ..self.everybody() }).await)?;
+            let mut pages =
+                seen(rule, self.directory.list(&UserFilter { searched, ..self.everybody() }).await)?;
             let mut mails = Vec::new();
             while let Some(page) = seen(rule, pages.next().await)? {
                 let own = page.into_iter().filter(|listed| listed.account == known.account);
@@ -40,9 +41,14 @@ impl Suite<'_> {
     }
 
     /// The accounts that the quick and the slow search find.
-    async fn found(&self, rule: &'static str, text: &str, most: u32) -> Result<[Vec<String>; 2], Violation> {
-        let queries =
-            PersonQuery::for_operator(text).map_err(|error| Violation { rule, seen: error.to_string() })?;
+    async fn found(
+        &self,
+        rule: &'static str,
+        text: &str,
+        most: u32,
+    ) -> Result<[Vec<String>; 2], ConformanceError> {
+        let queries = PersonQuery::for_operator(text)
+            .map_err(|error| ConformanceError { rule, seen: error.to_string() })?;
         let mut accounts = [Vec::new(), Vec::new()];
         for (query, accounts) in queries.iter().zip(&mut accounts) {
             let found = seen(rule, self.directory.search(query, &[], most).await)?;

@@ -1,11 +1,11 @@
 //! One step of a modification.
 
-use super::schema::Schema;
+use super::schema::LdapSchema;
 use ldap3::Mod;
 use std::collections::HashSet;
 
 /// A change of one attribute. It may contain a password, so it has no `Debug`.
-pub(crate) enum Change<'a> {
+pub(crate) enum AttributeChange<'a> {
     Add(&'a str, Vec<u8>),
     /// Replaces all values by this one.
     Set(&'a str, Vec<u8>),
@@ -14,8 +14,8 @@ pub(crate) enum Change<'a> {
     Delete(&'a str, Vec<u8>),
 }
 
-impl Change<'_> {
-    pub(super) fn into_mod(self, schema: &Schema) -> Mod<Vec<u8>> {
+impl AttributeChange<'_> {
+    pub(super) fn into_mod(self, schema: &LdapSchema) -> Mod<Vec<u8>> {
         match self {
             Self::Add(name, value) => Mod::Add(schema.name(name).into(), HashSet::from([value])),
             Self::Set(name, value) => Mod::Replace(schema.name(name).into(), HashSet::from([value])),

@@ -1,12 +1,12 @@
 //! Reaches a server over TLS, from the start or by StartTLS. Nothing else is ever sent in clear.
 
-use super::names::Names;
-use super::tls::HandshakeFault;
+use super::dns::DnsResolver;
+use super::tls::TlsHandshakeError;
 use super::{ber, guard};
 use ldap3::{Ldap, LdapConnAsync, LdapConnSettings, LdapError, LdapResult, StdStream};
 use passquorum_containment::contained;
-use passquorum_domain::directory::Address;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::directory::ControllerAddress;
+use passquorum_domain::ports::DirectoryErrorKind;
 use rustls::ClientConfig;
 use rustls::pki_types::ServerName;
 use std::io;
@@ -19,49 +19,49 @@ use tokio_rustls::TlsConnector;
 /// The time limit for TCP, the one for StartTLS, and the one for the TLS handshake.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(4);
 /// The extended request StartTLS with message id 1 (RFC 4511, 4.14.1).
-const START_TLS: &[u8] = b"\x30\x1d\x02\x01\x01\x77\x18\x80\x161.3.6.1.4.1.1466.20037";
+const START_TLS_REQUEST: &[u8] = b"\x30\x1d\x02\x01\x01\x77\x18\x80\x161.3.6.1.4.1.1466.20037";
 
 /// Why a connection failed.
 #[derive(Debug)]
-pub(crate) enum ConnectFault {
+pub(crate) enum LdapConnectError {
     /// No program listens there, or it did not answer in time.
     Unreachable(String),
     /// A program listens there, but no TLS connection was established.
     NoTls(String),
     /// The certificate is not trusted: the reason, and the TLS library's message.
-    Untrusted(DirectoryReason, String),
+    Untrusted(DirectoryErrorKind, String),
     /// The controller refused the access account.
     BindRefused(LdapResult),
     /// The server answers, but cannot serve this connection.
-    Unsuitable(DirectoryReason),
+    Unsuitable(DirectoryErrorKind),
 }
 
 pub(super) async fn connect(
-    address: &Address,
-    names: &Names,
+    address: &ControllerAddress,
+    names: &DnsResolver,
     tls: &Arc<ClientConfig>,
-) -> Result<Ldap, ConnectFault> {
-    let unreachable = |why: io::Error| ConnectFault::Unreachable(why.to_string());
+) -> Result<Ldap, LdapConnectError> {
+    let unreachable = |why: io::Error| LdapConnectError::Unreachable(why.to_string());
     let stream = tokio::time::timeout(CONNECT_TIMEOUT, names.connect(address)).await;
     let mut stream = stream.map_err(|late| unreachable(late.into()))?.map_err(unreachable)?;
     if address.starts_tls() {
         let agreed = tokio::time::timeout(CONNECT_TIMEOUT, start_tls(&mut stream)).await;
         if !agreed.map_err(|late| unreachable(late.into()))?.map_err(unreachable)? {
-            return Err(ConnectFault::Unsuitable(DirectoryReason::NoStartTls));
+            return Err(LdapConnectError::Unsuitable(DirectoryErrorKind::NoStartTls));
         }
     }
     let certified = ServerName::try_from(address.certified().to_owned())
-        .map_err(|_| ConnectFault::Unreachable("no certificate can be for this name".to_owned()))?;
+        .map_err(|_| LdapConnectError::Unreachable("no certificate can be for this name".to_owned()))?;
     let handshake = TlsConnector::from(Arc::clone(tls)).connect(certified, stream);
     let stream = tokio::time::timeout(CONNECT_TIMEOUT, handshake).await;
     let stream = stream.map_err(|late| unreachable(late.into()))?.map_err(|error| {
         let why = error.to_string();
-        match HandshakeFault::of(&error) {
-            HandshakeFault::Untrusted(reason) => ConnectFault::Untrusted(reason, why),
-            HandshakeFault::NoAgreement => ConnectFault::NoTls(why),
+        match TlsHandshakeError::of(&error) {
+            TlsHandshakeError::Untrusted(reason) => LdapConnectError::Untrusted(reason, why),
+            TlsHandshakeError::NegotiationFailed => LdapConnectError::NoTls(why),
         }
     })?;
-    client_of(stream).await.map_err(|error| ConnectFault::Unreachable(error.to_string()))
+    client_of(stream).await.map_err(|error| LdapConnectError::Unreachable(error.to_string()))
 }
 
 pub(super) async fn client_of(
@@ -77,6 +77,6 @@ pub(super) async fn client_of(
 
 /// Whether the server agrees. It reads no byte beyond the answer, so that nothing sent in clear counts as protected.
 async fn start_tls(stream: &mut TcpStream) -> io::Result<bool> {
-    stream.write_all(START_TLS).await?;
+    stream.write_all(START_TLS_REQUEST).await?;
     Ok(ber::starts_tls(&guard::short_message(stream).await?))
 }

@@ -1,13 +1,13 @@
 //! An entry that a search returned: its attributes as texts, numbers and bytes.
 
-use super::schema::Schema;
+use super::schema::LdapSchema;
 use ldap3::SearchEntry;
 use passquorum_domain::directory::ObjectGuid;
 
 /// Attribute names compare without case.
-pub(crate) struct Entry(pub(super) SearchEntry, pub(super) &'static Schema);
+pub(crate) struct LdapEntry(pub(super) SearchEntry, pub(super) &'static LdapSchema);
 
-impl Entry {
+impl LdapEntry {
     pub(crate) fn dn(&self) -> &str {
         &self.0.dn
     }

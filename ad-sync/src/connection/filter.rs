@@ -1,12 +1,12 @@
 //! Builds search filters (RFC 4515). No other module does, so that nothing a user types is ever read as filter syntax.
 
-use super::schema::Schema;
+use super::schema::LdapSchema;
 use passquorum_domain::directory::{ComputerName, DistinguishedName, LoginName, ObjectGuid, PersonQuery};
 use passquorum_domain::ports::{ObjectKind, ObjectQuery};
 
-pub(crate) const USER: &str = Schema::ACTIVE_DIRECTORY.users;
+pub(crate) const USER: &str = LdapSchema::ACTIVE_DIRECTORY.users;
 
-pub(crate) const ANY: &str = "(objectClass=*)";
+pub(crate) const ANY_OBJECT: &str = "(objectClass=*)";
 pub(crate) const COMPUTER: &str = "(objectCategory=computer)";
 /// The *NTDS Settings* of a read-only controller.
 pub(crate) const READ_ONLY_CONTROLLER: &str = "(objectClass=nTDSDSARO)";
@@ -16,7 +16,7 @@ pub(crate) const WRITABLE_CONTROLLER: &str =
 
 /// The users whom a login name may mean. In the domain with this DNS name, every account is also known as
 /// `account@domain`.
-pub(crate) fn user_named(schema: &Schema, name: &LoginName, domain: Option<&str>) -> String {
+pub(crate) fn user_named(schema: &LdapSchema, name: &LoginName, domain: Option<&str>) -> String {
     let own = schema.name("sAMAccountName");
     match name {
         LoginName::Account { account, .. } => users_among(schema, &[format!("({own}={})", value(account))]),
@@ -38,7 +38,7 @@ pub(crate) fn user_named(schema: &Schema, name: &LoginName, domain: Option<&str>
 
 /// The users who match a search. For a telephone number it matches more: those who have its digits in this order, with
 /// anything between them.
-pub(crate) fn users_like(schema: &Schema, query: &PersonQuery) -> String {
+pub(crate) fn users_like(schema: &LdapSchema, query: &PersonQuery) -> String {
     let each = |words: &[String], attributes: &[&str], before: &str| -> Vec<String> {
         let has = |word: &String| {
             any_of(
@@ -50,23 +50,23 @@ pub(crate) fn users_like(schema: &Schema, query: &PersonQuery) -> String {
         words.iter().map(has).collect()
     };
     match query {
-        PersonQuery::Mail(address) => users_among(schema, &[format!("(mail={})", value(address))]),
+        PersonQuery::Email(address) => users_among(schema, &[format!("(mail={})", value(address))]),
         PersonQuery::Names(words) => {
             users_among(schema, &each(words, &["givenName", "sn", "displayName"], ""))
         }
-        PersonQuery::Beginnings(words) => {
-            let aliases = each(words, &[PersonQuery::ALIASES], "smtp:");
-            let both = each(words, &PersonQuery::INDEXED, "").into_iter().zip(aliases);
+        PersonQuery::Prefixes(words) => {
+            let aliases = each(words, &[PersonQuery::ALIAS_ATTRIBUTE], "smtp:");
+            let both = each(words, &PersonQuery::INDEXED_ATTRIBUTES, "").into_iter().zip(aliases);
             users_among(
                 schema,
                 &both.map(|(name, alias)| any_of([name, alias].into_iter())).collect::<Vec<_>>(),
             )
         }
-        PersonQuery::Parts { words, digits } => {
-            let named = format!("(&{})", each(words, &PersonQuery::SCANNED, "*").concat());
+        PersonQuery::Substrings { words, digits } => {
+            let named = format!("(&{})", each(words, &PersonQuery::SCANNED_ATTRIBUTES, "*").concat());
             let called = digits.iter().flat_map(|digits| {
                 let spaced: String = digits.bytes().map(|digit| value([digit]) + "*").collect();
-                PersonQuery::TELEPHONES.map(|attribute| format!("({attribute}=*{spaced})"))
+                PersonQuery::PHONE_ATTRIBUTES.map(|attribute| format!("({attribute}=*{spaced})"))
             });
             users_among(schema, &[any_of(std::iter::once(named).chain(called))])
         }
@@ -83,7 +83,7 @@ pub(crate) fn with_sid(sid: &[u8]) -> String {
 }
 
 /// The users and groups with this description whose names begin with this text.
-pub(crate) fn described_as(schema: &Schema, description: &str, name: &str) -> String {
+pub(crate) fn described_as(schema: &LdapSchema, description: &str, name: &str) -> String {
     format!(
         "(&(description={})(cn={}*)(|{}{}))",
         value(description),
@@ -93,12 +93,12 @@ pub(crate) fn described_as(schema: &Schema, description: &str, name: &str) -> St
     )
 }
 
-pub(crate) fn users_that(schema: &Schema, conditions: &[String]) -> String {
+pub(crate) fn users_that(schema: &LdapSchema, conditions: &[String]) -> String {
     format!("(&{}{})", schema.users, conditions.concat())
 }
 
 /// The same for conditions that few objects meet. They come first: Samba works from left to right, and would else begin with all users.
-fn users_among(schema: &Schema, conditions: &[String]) -> String {
+fn users_among(schema: &LdapSchema, conditions: &[String]) -> String {
     format!("(&{}{})", conditions.concat(), schema.users)
 }
 
@@ -152,7 +152,7 @@ fn value(bytes: impl AsRef<[u8]>) -> String {
 }
 
 /// The groups, or the OUs and containers, with this name or with this part of a name.
-pub(crate) fn objects_like(schema: &Schema, query: &ObjectQuery) -> String {
+pub(crate) fn objects_like(schema: &LdapSchema, query: &ObjectQuery) -> String {
     let any = if query.is_whole { "" } else { "*" };
     let (class, name) = match query.kind {
         ObjectKind::Group => schema.groups,
@@ -174,7 +174,7 @@ pub(crate) fn computers_that(condition: &str) -> String {
 }
 
 /// The user with this identity.
-pub(crate) fn user_with(schema: &Schema, guid: ObjectGuid) -> String {
+pub(crate) fn user_with(schema: &LdapSchema, guid: ObjectGuid) -> String {
     users_among(schema, &[equal(schema.name("objectGUID"), schema.identity.written(guid))])
 }
 
@@ -216,17 +216,17 @@ mod tests {
 
     #[test]
     fn filter_syntax_in_a_name_is_only_text() {
-        let filter = user_named(&Schema::ACTIVE_DIRECTORY, &account("*)(uid=*".to_owned()), None);
+        let filter = user_named(&LdapSchema::ACTIVE_DIRECTORY, &account("*)(uid=*".to_owned()), None);
         assert!(filter.contains("(sAMAccountName=\\2a\\29\\28uid\\3d\\2a)(&"), "{filter}");
         let typed = LoginName::Address("a*)(mail=*@B".to_owned());
-        let filter = user_named(&Schema::ACTIVE_DIRECTORY, &typed, Some("b"));
+        let filter = user_named(&LdapSchema::ACTIVE_DIRECTORY, &typed, Some("b"));
         assert_eq!(filter.matches('*').count(), 0, "{filter}");
         assert!(filter.contains("(sAMAccountName=a\\2a\\29\\28mail\\3d\\2a))(&"), "{filter}");
         assert!(
-            !user_named(&Schema::ACTIVE_DIRECTORY, &typed, Some("c")).contains("sAMAccountName="),
+            !user_named(&LdapSchema::ACTIVE_DIRECTORY, &typed, Some("c")).contains("sAMAccountName="),
             "of another domain"
         );
-        let filter = user_named(&Schema::ACTIVE_DIRECTORY, &employee("1*)(cn=*".to_owned()), None);
+        let filter = user_named(&LdapSchema::ACTIVE_DIRECTORY, &employee("1*)(cn=*".to_owned()), None);
         assert!(filter.contains("(employeeID=1\\2a\\29\\28cn\\3d\\2a)(&"), "{filter}");
     }
 
@@ -243,18 +243,18 @@ mod tests {
             let shape = |filter: &str| filter.matches(['(', ')', '&', '|', '!']).collect::<String>();
             for name in [account, LoginName::Address, employee] {
                 let (name, plain) = (name(text.clone()), name("x".to_owned()));
-                let filter = user_named(&Schema::ACTIVE_DIRECTORY, &name, None);
-                prop_assert_eq!(shape(&filter), shape(&user_named(&Schema::ACTIVE_DIRECTORY, &plain, None)));
+                let filter = user_named(&LdapSchema::ACTIVE_DIRECTORY, &name, None);
+                prop_assert_eq!(shape(&filter), shape(&user_named(&LdapSchema::ACTIVE_DIRECTORY, &plain, None)));
                 prop_assert!(ldap3::parse_filter(&filter).is_ok(), "{}", filter);
             }
             let queries: [fn(String) -> PersonQuery; 4] = [
-                PersonQuery::Mail,
+                PersonQuery::Email,
                 |word| PersonQuery::Names(vec![word]),
-                |word| PersonQuery::Beginnings(vec![word]),
-                |word| PersonQuery::Parts { words: vec![word], digits: Some("123".to_owned()) },
+                |word| PersonQuery::Prefixes(vec![word]),
+                |word| PersonQuery::Substrings { words: vec![word], digits: Some("123".to_owned()) },
             ];
             for query in queries {
-                let (filter, plain) = (users_like(&Schema::ACTIVE_DIRECTORY, &query(text.clone())), users_like(&Schema::ACTIVE_DIRECTORY, &query("x".to_owned())));
+                let (filter, plain) = (users_like(&LdapSchema::ACTIVE_DIRECTORY, &query(text.clone())), users_like(&LdapSchema::ACTIVE_DIRECTORY, &query("x".to_owned())));
                 prop_assert_eq!(shape(&filter), shape(&plain));
                 prop_assert_eq!(filter.matches('*').count(), plain.matches('*').count());
                 prop_assert!(ldap3::parse_filter(&filter).is_ok(), "{}", filter);

@@ -9,7 +9,7 @@
 
 pub(super) mod message;
 
-use message::{Flaw, Kind};
+use message::{LdapMessageError, LdapOperation};
 use std::collections::BTreeMap;
 use std::io;
 use std::os::unix::net::UnixStream as StdUnixStream;
@@ -19,21 +19,21 @@ use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
 use tokio::net::UnixStream;
 
 /// The largest answer. Samba accepts 16 MiB, and Windows sends less.
-pub(super) const MAX_ANSWER: usize = 16 * 1024 * 1024;
+pub(super) const MAX_RESPONSE_BYTES: usize = 16 * 1024 * 1024;
 /// The largest request. The library has the same limit, so no request reaches this one.
-pub(super) const MAX_REQUEST: usize = 64 * 1024 * 1024;
+pub(super) const MAX_REQUEST_BYTES: usize = 64 * 1024 * 1024;
 /// The guard gives up on a side that reads nothing for this long.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Why the guard closes a connection.
 #[derive(Debug, thiserror::Error)]
-pub(super) enum Broken {
+pub(super) enum LdapGuardError {
     #[error("{0}")]
-    Flaw(#[from] Flaw),
+    InvalidMessage(#[from] LdapMessageError),
     #[error("the domain controller sent an answer without a request")]
     Unrequested,
     #[error("the domain controller sent an answer of another kind than the request needs")]
-    OtherKind,
+    KindMismatch,
     #[error("the domain controller announced that it closes the connection")]
     Disconnection,
     #[error("{0}")]
@@ -57,7 +57,7 @@ where
             end = answers(from_controller, to_library, &asked) => end,
         };
         match end {
-            Ok(()) | Err(Broken::Io(_)) => {}
+            Ok(()) | Err(LdapGuardError::Io(_)) => {}
             Err(broken) => tracing::warn!(%broken, "closed a connection to a domain controller"),
         }
     });
@@ -66,22 +66,22 @@ where
 
 /// The requests without a final answer yet, with the kind of answer that each needs.
 #[derive(Default)]
-struct PendingRequests(BTreeMap<u32, Kind>);
+struct PendingRequests(BTreeMap<u32, LdapOperation>);
 
 impl PendingRequests {
-    fn request(&mut self, id: u32, kind: Option<Kind>) {
+    fn request(&mut self, id: u32, kind: Option<LdapOperation>) {
         if let Some(kind) = kind {
             self.0.insert(id, kind);
         }
     }
 
-    fn answer(&mut self, id: u32, kind: Kind, is_last: bool) -> Result<(), Broken> {
+    fn answer(&mut self, id: u32, kind: LdapOperation, is_last: bool) -> Result<(), LdapGuardError> {
         if id == 0 {
-            return Err(Broken::Disconnection);
+            return Err(LdapGuardError::Disconnection);
         }
         match self.0.get(&id) {
-            None => Err(Broken::Unrequested),
-            Some(asked) if *asked != kind => Err(Broken::OtherKind),
+            None => Err(LdapGuardError::Unrequested),
+            Some(asked) if *asked != kind => Err(LdapGuardError::KindMismatch),
             Some(_) => {
                 if is_last {
                     self.0.remove(&id);
@@ -96,8 +96,8 @@ async fn requests(
     mut library: impl AsyncRead + Unpin,
     mut controller: impl AsyncWrite + Unpin,
     asked: &Mutex<PendingRequests>,
-) -> Result<(), Broken> {
-    while let Some(whole) = read_message(&mut library, MAX_REQUEST).await? {
+) -> Result<(), LdapGuardError> {
+    while let Some(whole) = read_message(&mut library, MAX_REQUEST_BYTES).await? {
         let (id, kind) = message::request(&whole)?;
         asked.lock().unwrap_or_else(PoisonError::into_inner).request(id, kind);
         pass_on(&mut controller, &whole).await?;
@@ -109,8 +109,8 @@ async fn answers(
     mut controller: impl AsyncRead + Unpin,
     mut library: impl AsyncWrite + Unpin,
     asked: &Mutex<PendingRequests>,
-) -> Result<(), Broken> {
-    while let Some(whole) = read_message(&mut controller, MAX_ANSWER).await? {
+) -> Result<(), LdapGuardError> {
+    while let Some(whole) = read_message(&mut controller, MAX_RESPONSE_BYTES).await? {
         let answer = message::answer(&whole)?;
         asked.lock().unwrap_or_else(PoisonError::into_inner).answer(
             answer.id,
@@ -122,7 +122,7 @@ async fn answers(
     Ok(())
 }
 
-pub(super) async fn pass_on(to: &mut (impl AsyncWrite + Unpin), bytes: &[u8]) -> Result<(), Broken> {
+pub(super) async fn pass_on(to: &mut (impl AsyncWrite + Unpin), bytes: &[u8]) -> Result<(), LdapGuardError> {
     let write = async {
         to.write_all(bytes).await?;
         to.flush().await
@@ -144,7 +144,7 @@ pub(super) async fn short_message(from: &mut (impl AsyncRead + Unpin)) -> io::Re
 pub(super) async fn read_message(
     from: &mut (impl AsyncRead + Unpin),
     most: usize,
-) -> Result<Option<Vec<u8>>, Broken> {
+) -> Result<Option<Vec<u8>>, LdapGuardError> {
     let mut whole = Vec::with_capacity(64);
     if from.take(2).read_to_end(&mut whole).await? == 0 {
         return Ok(None);
@@ -153,7 +153,7 @@ pub(super) async fn read_message(
     from.take(more as u64).read_to_end(&mut whole).await?;
     let length = message::content_length(&whole, most)?;
     let read = from.take(length as u64).read_to_end(&mut whole).await?;
-    if read < length { Err(Flaw::Truncated.into()) } else { Ok(Some(whole)) }
+    if read < length { Err(LdapMessageError::Truncated.into()) } else { Ok(Some(whole)) }
 }
 
 #[cfg(test)]
@@ -197,8 +197,16 @@ mod tests {
     async fn a_size_is_refused_before_anything_of_it_is_read() {
         for head in [&[0x30, 0x84, 0xff, 0xff, 0xff, 0xff][..], &[0x30, 0x88, 1, 0, 0, 0, 0, 0, 0, 0]] {
             let mut source = head;
-            let outcome = read_message(&mut source, MAX_ANSWER).await;
-            assert!(matches!(outcome, Err(Broken::Flaw(Flaw::TooLarge | Flaw::Shape))), "{outcome:?}");
+            let outcome = read_message(&mut source, MAX_RESPONSE_BYTES).await;
+            assert!(
+                matches!(
+                    outcome,
+                    Err(LdapGuardError::InvalidMessage(
+                        LdapMessageError::TooLarge | LdapMessageError::Malformed
+                    ))
+                ),
+                "{outcome:?}"
+            );
         }
     }
 }

@@ -5,7 +5,7 @@ use passquorum_domain::directory::{DirectoryKind, ObjectGuid};
 use uuid::Uuid;
 
 #[derive(Debug)]
-pub(crate) struct Schema {
+pub(crate) struct LdapSchema {
     pub(crate) kind: DirectoryKind,
     /// The filter for user accounts.
     pub(crate) users: &'static str,
@@ -15,19 +15,19 @@ pub(crate) struct Schema {
     pub(crate) containers: (&'static str, &'static str),
     /// Names in Active Directory, each with the one that this server has instead.
     pub(crate) renamed: &'static [(&'static str, &'static str)],
-    pub(crate) identity: IdentityForm,
+    pub(crate) identity: GuidFormat,
 }
 
 /// How a server writes what stands for `objectGUID`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum IdentityForm {
+pub(crate) enum GuidFormat {
     /// 16 bytes, which also work in place of a DN.
     Binary,
     /// 32 hexadecimal digits, with a hyphen before those at these places.
     Text(&'static [usize]),
 }
 
-impl Schema {
+impl LdapSchema {
     pub(crate) const ACTIVE_DIRECTORY: Self = Self {
         kind: DirectoryKind::ActiveDirectory,
         // SAM_NORMAL_USER_ACCOUNT (MS-SAMR 2.2.1.9): no contacts, computers or trusts.
@@ -38,7 +38,7 @@ impl Schema {
             "name",
         ),
         renamed: &[],
-        identity: IdentityForm::Binary,
+        identity: GuidFormat::Binary,
     };
 
     pub(crate) fn name<'n>(&self, name: &'n str) -> &'n str {
@@ -47,11 +47,11 @@ impl Schema {
 
     /// Whether it has Microsoft's `objectGUID`, principal names and versions of attributes.
     pub(crate) fn is_of_microsoft(&self) -> bool {
-        self.identity == IdentityForm::Binary
+        self.identity == GuidFormat::Binary
     }
 }
 
-impl IdentityForm {
+impl GuidFormat {
     pub(super) fn read(self, value: &[u8]) -> Option<ObjectGuid> {
         match self {
             Self::Binary => value.try_into().ok().map(ObjectGuid),

@@ -1,7 +1,7 @@
 //! A certificate must be for the domain, whatever host DNS names.
 
 use super::*;
-use crate::connection::names::tests::{Records, name_server, srv};
+use crate::connection::dns::tests::{Records, name_server, srv};
 use hickory_resolver::proto::rr::RData;
 use hickory_resolver::proto::rr::rdata::A;
 use rcgen::{BasicConstraints, CertificateParams, IsCa, Issuer, KeyPair};
@@ -51,13 +51,15 @@ async fn a_host_that_dns_names_needs_a_certificate_for_the_domain() {
         // Only root can listen on that port.
         let listener = TcpListener::bind((at, 0)).unwrap();
         let host = format!("{}:{}", located[0].host(), listener.local_addr().unwrap().port());
-        let address = Address::located(&host, located[0].certified()).unwrap();
+        let address = ControllerAddress::located(&host, located[0].certified()).unwrap();
         let tls = tls::client_config(&host_with_a_certificate(listener, certified)).unwrap();
-        let fault = Connection::open(&address, &names, &tls, "svc", "secret").await.unwrap_err();
+        let fault = LdapConnection::open(&address, &names, &tls, "svc", "secret").await.unwrap_err();
         let seen = match &fault {
-            ConnectFault::Untrusted(..) => false,
-            ConnectFault::Unreachable(why) | ConnectFault::NoTls(why) => why == "the bind was not answered",
-            ConnectFault::BindRefused(_) | ConnectFault::Unsuitable(_) => panic!("{fault:?}"),
+            LdapConnectError::Untrusted(..) => false,
+            LdapConnectError::Unreachable(why) | LdapConnectError::NoTls(why) => {
+                why == "the bind was not answered"
+            }
+            LdapConnectError::BindRefused(_) | LdapConnectError::Unsuitable(_) => panic!("{fault:?}"),
         };
         assert_eq!(seen, trusted, "{certified}: {fault:?}");
     }

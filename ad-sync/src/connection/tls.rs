@@ -3,8 +3,8 @@
 
 mod p521;
 
-use passquorum_domain::ports::DirectoryReason;
-use passquorum_text::{Certificates, NoCertificate};
+use passquorum_domain::ports::DirectoryErrorKind;
+use passquorum_text::{CertificateFile, ParseCertificateError};
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
 use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature};
@@ -16,7 +16,7 @@ use std::sync::{Arc, OnceLock};
 
 /// Why the authorities cannot be used.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum AuthoritiesError {
+pub(crate) enum LdapTlsConfigError {
     /// The text is not PEM, or a certificate in it is damaged.
     #[error("the certificate authorities are not valid PEM certificates")]
     NotCertificates,
@@ -28,18 +28,18 @@ pub(crate) enum AuthoritiesError {
     Setup(rustls::Error),
 }
 
-pub(crate) fn client_config(authorities: &str) -> Result<Arc<ClientConfig>, AuthoritiesError> {
+pub(crate) fn client_config(authorities: &str) -> Result<Arc<ClientConfig>, LdapTlsConfigError> {
     let mut roots = RootCertStore::empty();
-    let read = match Certificates::read(authorities.as_bytes()) {
-        Err(NoCertificate::None) => return Err(AuthoritiesError::Empty),
-        read => read.map_err(|_| AuthoritiesError::NotCertificates)?,
+    let read = match CertificateFile::read(authorities.as_bytes()) {
+        Err(ParseCertificateError::None) => return Err(LdapTlsConfigError::Empty),
+        read => read.map_err(|_| LdapTlsConfigError::NotCertificates)?,
     };
     for certificate in &read.der {
         roots
             .add(CertificateDer::from(certificate.as_slice()))
-            .map_err(|_| AuthoritiesError::NotCertificates)?;
+            .map_err(|_| LdapTlsConfigError::NotCertificates)?;
     }
-    config_with(Trust::Configured { roots, certificates: read.der }).map_err(AuthoritiesError::Setup)
+    config_with(TrustMode::Configured { roots, certificates: read.der }).map_err(LdapTlsConfigError::Setup)
 }
 
 /// The certificates that a server has presented, in DER.
@@ -47,7 +47,7 @@ pub(crate) type PresentedChain = Arc<OnceLock<Vec<Vec<u8>>>>;
 
 /// Accepts any certificate and notes it. No credentials may go over such a connection.
 pub(crate) fn unverified_config(presented: PresentedChain) -> Result<Arc<ClientConfig>, rustls::Error> {
-    config_with(Trust::Anyone(presented))
+    config_with(TrustMode::AcceptAny(presented))
 }
 
 pub(crate) fn is_certified_for(certificate: &[u8], name: &str) -> bool {
@@ -56,7 +56,7 @@ pub(crate) fn is_certified_for(certificate: &[u8], name: &str) -> bool {
     both.is_some_and(|(certificate, name)| verify_server_name(&certificate, &name).is_ok())
 }
 
-fn config_with(trust: Trust) -> Result<Arc<ClientConfig>, rustls::Error> {
+fn config_with(trust: TrustMode) -> Result<Arc<ClientConfig>, rustls::Error> {
     let provider = Arc::new(p521::provider());
     let verifier = ControllerVerifier { trust, algorithms: provider.signature_verification_algorithms };
     let config = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions()?;
@@ -66,14 +66,14 @@ fn config_with(trust: Trust) -> Result<Arc<ClientConfig>, rustls::Error> {
 }
 
 #[derive(Debug)]
-enum Trust {
+enum TrustMode {
     Configured { roots: RootCertStore, certificates: Vec<Vec<u8>> },
-    Anyone(PresentedChain),
+    AcceptAny(PresentedChain),
 }
 
 #[derive(Debug)]
 struct ControllerVerifier {
-    trust: Trust,
+    trust: TrustMode,
     algorithms: WebPkiSupportedAlgorithms,
 }
 
@@ -87,11 +87,11 @@ impl ServerCertVerifier for ControllerVerifier {
         now: UnixTime,
     ) -> Result<ServerCertVerified, rustls::Error> {
         match &self.trust {
-            Trust::Anyone(presented) => {
+            TrustMode::AcceptAny(presented) => {
                 presented
                     .get_or_init(|| std::iter::once(own).chain(others).map(|der| der.to_vec()).collect());
             }
-            Trust::Configured { roots, certificates } => {
+            TrustMode::Configured { roots, certificates } => {
                 let parsed = ParsedCertificate::try_from(own)?;
                 match verify_server_cert_signed_by_trust_anchor(
                     &parsed,
@@ -136,14 +136,14 @@ impl ServerCertVerifier for ControllerVerifier {
 
 /// Why a handshake failed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum HandshakeFault {
+pub(crate) enum TlsHandshakeError {
     /// The controller's certificate is not trusted.
-    Untrusted(DirectoryReason),
+    Untrusted(DirectoryErrorKind),
     /// The other side speaks no TLS, or both have no version or cipher in common. Windows closes the connection then.
-    NoAgreement,
+    NegotiationFailed,
 }
 
-impl HandshakeFault {
+impl TlsHandshakeError {
     pub(crate) fn of(error: &io::Error) -> Self {
         let rustls = error.get_ref().and_then(|inner| inner.downcast_ref::<rustls::Error>());
         match rustls {
@@ -151,16 +151,16 @@ impl HandshakeFault {
                 CertificateError::Expired
                 | CertificateError::ExpiredContext { .. }
                 | CertificateError::NotValidYet
-                | CertificateError::NotValidYetContext { .. } => DirectoryReason::CertificateOutdated,
+                | CertificateError::NotValidYetContext { .. } => DirectoryErrorKind::CertificateOutdated,
                 CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. } => {
-                    DirectoryReason::CertificateOfOther
+                    DirectoryErrorKind::CertificateNameMismatch
                 }
-                _ => DirectoryReason::UntrustedCertificate,
+                _ => DirectoryErrorKind::UntrustedCertificate,
             }),
             Some(rustls::Error::NoCertificatesPresented) => {
-                Self::Untrusted(DirectoryReason::UntrustedCertificate)
+                Self::Untrusted(DirectoryErrorKind::UntrustedCertificate)
             }
-            _ => Self::NoAgreement,
+            _ => Self::NegotiationFailed,
         }
     }
 }
@@ -183,7 +183,7 @@ mod tests {
         let other = issue();
         let mut roots = RootCertStore::empty();
         roots.add(confirmed.clone()).unwrap();
-        let trust = Trust::Configured { roots, certificates: vec![confirmed.to_vec()] };
+        let trust = TrustMode::Configured { roots, certificates: vec![confirmed.to_vec()] };
         let verifier =
             ControllerVerifier { trust, algorithms: p521::provider().signature_verification_algorithms };
         let is_trusted = |certificate, seconds| {
@@ -197,9 +197,9 @@ mod tests {
 
     #[test]
     fn authorities_must_be_pem_certificates() {
-        assert!(matches!(client_config(""), Err(AuthoritiesError::Empty)));
+        assert!(matches!(client_config(""), Err(LdapTlsConfigError::Empty)));
         let damaged = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n";
-        assert!(matches!(client_config(damaged), Err(AuthoritiesError::NotCertificates)));
+        assert!(matches!(client_config(damaged), Err(LdapTlsConfigError::NotCertificates)));
         let key = rcgen::generate_simple_self_signed(["dc".to_owned()]).unwrap();
         assert!(client_config(&key.cert.pem()).is_ok());
     }

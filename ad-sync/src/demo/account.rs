@@ -1,11 +1,11 @@
 //! The logic of one account: checks and sets passwords, counts wrong ones, and locks the account.
 
-use super::domain::{Rules, User};
+use super::domain::{DemoPolicy, DemoUser};
 use super::password::{PasswordHash, is_complex};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{AccountStatus, DomainPasswordRules, RulesSource, UserRecord, UserRef};
-use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, ProfileValue};
-use passquorum_domain::ports::{BarredReason, DirectoryReason, PasswordCheck};
+use passquorum_domain::policy::profile::{AttributeVersion, DirectoryProfile, ProfileValue};
+use passquorum_domain::ports::{BarredReason, DirectoryErrorKind, PasswordCheck};
 use passquorum_domain::types::time::Timestamp;
 
 /// The only profile attribute, whatever name the domain connection gives it.
@@ -13,30 +13,30 @@ const PROFILE_ATTRIBUTE: &str = "profile";
 
 /// The result of a password check.
 #[derive(Clone, Copy)]
-pub(super) enum Verdict {
-    Right,
+pub(super) enum LogonOutcome {
+    Correct,
     Wrong,
     /// The password was not checked.
     Locked,
 }
 
-impl Verdict {
+impl LogonOutcome {
     /// The result of a logon with this password. Only a caller with the right password learns that the account is
     /// disabled.
-    pub(super) fn logon(self, user: &User, now: Timestamp) -> PasswordCheck {
+    pub(super) fn logon(self, user: &DemoUser, now: Timestamp) -> PasswordCheck {
         match self {
             Self::Wrong => PasswordCheck::Wrong,
             Self::Locked => PasswordCheck::Barred(BarredReason::Locked),
-            Self::Right if user.disabled => PasswordCheck::Barred(BarredReason::Disabled),
-            Self::Right if user.has_expired(now) => PasswordCheck::Barred(BarredReason::Expired),
-            Self::Right if user.must_change => PasswordCheck::RightButMustChange,
-            Self::Right => PasswordCheck::Right,
+            Self::Correct if user.disabled => PasswordCheck::Barred(BarredReason::Disabled),
+            Self::Correct if user.has_expired(now) => PasswordCheck::Barred(BarredReason::Expired),
+            Self::Correct if user.must_change => PasswordCheck::RightButMustChange,
+            Self::Correct => PasswordCheck::Right,
         }
     }
 }
 
-impl User {
-    pub(super) fn record(&self, user: UserRef, rules: &Rules, now: Timestamp) -> UserRecord {
+impl DemoUser {
+    pub(super) fn record(&self, user: UserRef, rules: &DemoPolicy, now: Timestamp) -> UserRecord {
         UserRecord {
             user,
             dn: self.dn.clone(),
@@ -55,14 +55,14 @@ impl User {
     }
 
     /// Refuses a change when the access account may only read this user.
-    pub(super) fn must_be_served(&self) -> Result<(), DirectoryReason> {
-        if self.protected { Err(DirectoryReason::AccessDenied) } else { Ok(()) }
+    pub(super) fn must_be_served(&self) -> Result<(), DirectoryErrorKind> {
+        if self.protected { Err(DirectoryErrorKind::AccessDenied) } else { Ok(()) }
     }
 
-    pub(super) fn held_profile(&self) -> HeldProfile {
+    pub(super) fn held_profile(&self) -> DirectoryProfile {
         let value = self.profile.clone().map(|sealed| ProfileValue { sealed, digest: self.profile_digest });
         let version = Some(self.profile_version);
-        HeldProfile::in_one(value, AttributeVersion { attribute: PROFILE_ATTRIBUTE.to_owned(), version })
+        DirectoryProfile::in_one(value, AttributeVersion { attribute: PROFILE_ATTRIBUTE.to_owned(), version })
     }
 
     pub(super) fn put_profile(&mut self, value: Option<ProfileValue>) {
@@ -75,7 +75,7 @@ impl User {
         self.expires.is_some_and(|at| at <= now)
     }
 
-    fn is_locked(&self, rules: &Rules, now: Timestamp) -> bool {
+    fn is_locked(&self, rules: &DemoPolicy, now: Timestamp) -> bool {
         self.locked_at.is_some_and(|at| now.since(at) < rules.lockout_duration)
     }
 
@@ -85,13 +85,18 @@ impl User {
     }
 
     /// Checks a password, and counts a wrong one.
-    pub(super) fn try_password(&mut self, password: &Password, rules: &Rules, now: Timestamp) -> Verdict {
+    pub(super) fn try_password(
+        &mut self,
+        password: &Password,
+        rules: &DemoPolicy,
+        now: Timestamp,
+    ) -> LogonOutcome {
         if self.is_locked(rules, now) {
-            return Verdict::Locked;
+            return LogonOutcome::Locked;
         }
         if self.password.is_of(password) {
             self.unlock();
-            return Verdict::Right;
+            return LogonOutcome::Correct;
         }
         let forgotten = self.last_wrong_password.is_none_or(|last| now.since(last) >= rules.lockout_window)
             || self.locked_at.is_some();
@@ -101,10 +106,10 @@ impl User {
         if self.wrong_passwords >= rules.lockout_threshold {
             self.locked_at = Some(now);
         }
-        Verdict::Wrong
+        LogonOutcome::Wrong
     }
 
-    pub(super) fn password_rules(&self, rules: &Rules) -> DomainPasswordRules {
+    pub(super) fn password_rules(&self, rules: &DemoPolicy) -> DomainPasswordRules {
         let (source, min_length) = match &self.pso {
             Some(pso) => (RulesSource::Pso(pso.dn.clone()), pso.min_length),
             None => (RulesSource::Domain, rules.min_length),
@@ -122,9 +127,9 @@ impl User {
     pub(super) fn set_password(
         &mut self,
         new: &Password,
-        rules: &Rules,
+        rules: &DemoPolicy,
         now: Timestamp,
-    ) -> Result<(), DirectoryReason> {
+    ) -> Result<(), DirectoryErrorKind> {
         let own = self.password_rules(rules);
         let is_long = new.expose().encode_utf16().count() >= own.min_length as usize;
         let is_complex = !own.complexity || is_complex(new.expose(), &self.account, &self.display_name);
@@ -134,7 +139,7 @@ impl User {
             .take(history)
             .any(|earlier| earlier.is_of(new));
         if !is_long || !is_complex || is_used {
-            return Err(DirectoryReason::PasswordPolicy);
+            return Err(DirectoryErrorKind::PasswordPolicy);
         }
         let old = std::mem::replace(&mut self.password, PasswordHash::of(new)?);
         self.password_set = self.password_set.and(Some(now));

@@ -3,9 +3,11 @@
 use super::{DemoDirectory, domain};
 use crate::container::{decode, encode};
 use async_trait::async_trait;
-use domain::KeptContainer;
+use domain::StoredContainer;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::{Container, ContainerError, DirectoryReason, Fence, Held};
+use passquorum_domain::ports::{
+    ContainerContent, ContainerError, DirectoryErrorKind, Fence, StorageContainer,
+};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::RealmId;
 
@@ -24,14 +26,14 @@ impl DemoContainer {
 }
 
 #[async_trait]
-impl Container for DemoContainer {
-    async fn read(&self) -> Result<Option<Held>, ContainerError> {
+impl StorageContainer for DemoContainer {
+    async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
         let realm = self.realm;
         let key = self.key.clone();
         let read = self.directory.run("read container", move |domain, _| {
             let Some(kept) = domain.containers.get(&key) else { return Ok(None) };
             let fence = decode(realm, kept.fence.as_bytes())?;
-            Ok(Some(Held { fence, document: kept.document.clone() }))
+            Ok(Some(ContainerContent { fence, document: kept.document.clone() }))
         });
         Ok(read.await?)
     }
@@ -53,11 +55,11 @@ impl Container for DemoContainer {
         fence.may_replace(seen)?;
         let realm = self.realm;
         let key = self.key.clone();
-        let kept = KeptContainer { fence: encode(realm, fence), document: document.clone() };
+        let kept = StoredContainer { fence: encode(realm, fence), document: document.clone() };
         let swap = self.directory.run("write container", move |domain, _| {
             let present = domain.containers.get(&key).map(|present| present.fence.clone());
             if present != seen.map(|seen| encode(realm, seen)) {
-                return Err(DirectoryReason::Changed);
+                return Err(DirectoryErrorKind::Changed);
             }
             domain.containers.insert(key, kept);
             Ok(())

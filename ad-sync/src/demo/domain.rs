@@ -10,18 +10,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Domain {
-    pub(super) rules: Rules,
-    pub(super) users: Vec<User>,
-    pub(super) groups: Vec<Group>,
+pub(super) struct DemoDomain {
+    pub(super) rules: DemoPolicy,
+    pub(super) users: Vec<DemoUser>,
+    pub(super) groups: Vec<DemoGroup>,
     /// The storage containers, by folded DN.
     #[serde(default)]
-    pub(super) containers: BTreeMap<String, KeptContainer>,
+    pub(super) containers: BTreeMap<String, StoredContainer>,
 }
 
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct KeptContainer {
+pub(super) struct StoredContainer {
     pub(super) fence: String,
     pub(super) document: Blob,
 }
@@ -29,7 +29,7 @@ pub(super) struct KeptContainer {
 /// The domain's password and lockout policy.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Rules {
+pub(super) struct DemoPolicy {
     pub(super) min_length: u32,
     pub(super) complexity: bool,
     pub(super) history: u32,
@@ -42,7 +42,7 @@ pub(super) struct Rules {
 
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct User {
+pub(super) struct DemoUser {
     pub(super) guid: uuid::Uuid,
     pub(super) dn: DistinguishedName,
     pub(super) account: String,
@@ -75,13 +75,13 @@ pub(super) struct User {
     /// Whether the access account may only read this user.
     pub(super) protected: bool,
     /// The PSO that applies to this user.
-    pub(super) pso: Option<Pso>,
+    pub(super) pso: Option<DemoPso>,
 }
 
 /// A fine-grained password policy.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Pso {
+pub(super) struct DemoPso {
     pub(super) dn: DistinguishedName,
     pub(super) min_length: u32,
 }
@@ -89,7 +89,7 @@ pub(super) struct Pso {
 /// A group and the DNs of its direct members.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Group {
+pub(super) struct DemoGroup {
     pub(super) dn: DistinguishedName,
     pub(super) members: Vec<DistinguishedName>,
 }
@@ -99,7 +99,7 @@ pub(super) fn folded(dn: &DistinguishedName) -> String {
     dn.as_str().to_lowercase()
 }
 
-impl Domain {
+impl DemoDomain {
     /// The group's folded DN, if the group exists.
     pub(super) fn group(&self, dn: &DistinguishedName) -> Option<String> {
         let dn = folded(dn);
@@ -113,7 +113,7 @@ impl Domain {
     }
 
     /// The folded DNs of the user's groups: the primary one, direct ones, and those that contain them.
-    pub(super) fn groups_of(&self, user: &User) -> BTreeSet<String> {
+    pub(super) fn groups_of(&self, user: &DemoUser) -> BTreeSet<String> {
         let mut found = BTreeSet::new();
         let mut open = vec![folded(&user.dn), folded(&user.primary_group)];
         found.insert(folded(&user.primary_group));
@@ -129,7 +129,7 @@ impl Domain {
     }
 }
 
-impl User {
+impl DemoUser {
     pub(super) fn guid(&self) -> ObjectGuid {
         ObjectGuid(self.guid.to_bytes_le())
     }

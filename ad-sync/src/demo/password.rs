@@ -3,7 +3,7 @@
 
 use argon2::{Algorithm, Argon2, Params, Version};
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::ports::DirectoryErrorKind;
 use serde::{Deserialize, Serialize};
 
 /// A salted hash.
@@ -14,7 +14,7 @@ pub(super) struct PasswordHash {
 }
 
 impl PasswordHash {
-    pub(super) fn of(password: &Password) -> Result<Self, DirectoryReason> {
+    pub(super) fn of(password: &Password) -> Result<Self, DirectoryErrorKind> {
         let salt = uuid::Uuid::new_v4().into_bytes();
         Ok(Self { salt, hash: derive(password, &salt)? })
     }
@@ -27,15 +27,15 @@ impl PasswordHash {
 }
 
 /// Memory in KiB. This is little, since this directory holds no real accounts.
-const MEMORY: u32 = 256;
+const MEMORY_COST_KIB: u32 = 256;
 
-fn derive(password: &Password, salt: &[u8; 16]) -> Result<[u8; 32], DirectoryReason> {
-    let params = Params::new(MEMORY, 1, 1, Some(32)).map_err(|_| DirectoryReason::Refused)?;
+fn derive(password: &Password, salt: &[u8; 16]) -> Result<[u8; 32], DirectoryErrorKind> {
+    let params = Params::new(MEMORY_COST_KIB, 1, 1, Some(32)).map_err(|_| DirectoryErrorKind::Refused)?;
     let argon2 = Argon2::new(Algorithm::Argon2id, Version::V0x13, params);
     let mut hash = [0; 32];
     argon2
         .hash_password_into(password.expose().as_bytes(), salt, &mut hash)
-        .map_err(|_| DirectoryReason::Refused)?;
+        .map_err(|_| DirectoryErrorKind::Refused)?;
     Ok(hash)
 }
 

@@ -1,8 +1,8 @@
 //! Creates a new demonstration directory with its first users and groups.
 
-use super::domain::{Domain, Group, Pso, Rules, User};
+use super::domain::{DemoDomain, DemoGroup, DemoPolicy, DemoPso, DemoUser};
 use super::password::PasswordHash;
-use super::store::{Store, StoreError};
+use super::store::{DemoStore, DemoStoreError};
 use passquorum_domain::authentication::secret::{Password, SecretError};
 use passquorum_domain::directory::{DistinguishedName, NameError};
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -10,26 +10,26 @@ use secrecy::{ExposeSecret as _, SecretString};
 use std::collections::BTreeMap;
 use std::path::Path;
 
-pub const BASE: &str = "DC=demo,DC=example";
+pub const BASE_DN: &str = "DC=demo,DC=example";
 /// The OU of the users.
-pub const PEOPLE: &str = "OU=People,DC=demo,DC=example";
+pub const USERS_OU: &str = "OU=People,DC=demo,DC=example";
 /// The OU of the groups.
-pub const GROUPS: &str = "OU=Groups,DC=demo,DC=example";
+pub const GROUPS_OU: &str = "OU=Groups,DC=demo,DC=example";
 /// The primary group of every user.
-pub const USERS: &str = "CN=Domain Users,OU=Groups,DC=demo,DC=example";
+pub const USERS_GROUP: &str = "CN=Domain Users,OU=Groups,DC=demo,DC=example";
 /// The group whose members may use the Admin site.
-pub const ADMINISTRATORS: &str = "CN=SSPR-Admins,OU=Groups,DC=demo,DC=example";
+pub const ADMIN_GROUP: &str = "CN=SSPR-Admins,OU=Groups,DC=demo,DC=example";
 /// The group whose members may use the Helpdesk site.
-pub const HELPDESK: &str = "CN=SSPR-Helpdesk,OU=Groups,DC=demo,DC=example";
+pub const HELPDESK_GROUP: &str = "CN=SSPR-Helpdesk,OU=Groups,DC=demo,DC=example";
 /// The minimum password length under the stricter PSO.
 pub const STRICT_MIN_LENGTH: u32 = 16;
 
 const STRICT_PSO: &str = "CN=Strict,CN=Password Settings Container,CN=System,DC=demo,DC=example";
-const MAIL_DOMAIN: &str = "demo.example";
+const EMAIL_DOMAIN: &str = "demo.example";
 
 /// A user of a new directory.
 #[derive(Debug, Clone)]
-pub struct Person {
+pub struct SeedUser {
     /// The sAMAccountName. The UPN is `<account>@demo.example`.
     pub account: String,
     pub display_name: String,
@@ -40,7 +40,7 @@ pub struct Person {
     /// The initial password. It need not obey the password rules.
     pub password: SecretString,
     pub password_set: Option<Timestamp>,
-    /// The names of the user's groups in [`GROUPS`]. Missing groups are created.
+    /// The names of the user's groups in [`GROUPS_OU`]. Missing groups are created.
     pub groups: Vec<String>,
     pub disabled: bool,
     /// Whether the access account may only read this user.
@@ -49,7 +49,7 @@ pub struct Person {
     pub strict: bool,
 }
 
-impl Person {
+impl SeedUser {
     #[must_use]
     pub fn new(account: &str, display_name: &str, password: &str, groups: &[&str]) -> Self {
         Self {
@@ -76,32 +76,32 @@ impl Person {
 
 /// The content of a new directory.
 #[derive(Debug, Clone)]
-pub struct Seed {
-    pub people: Vec<Person>,
+pub struct DemoSeed {
+    pub people: Vec<SeedUser>,
     /// Nested groups: the name of the inner group, then that of the outer.
     pub nested: Vec<(String, String)>,
 }
 
-impl Seed {
+impl DemoSeed {
     /// The users of `passquorum demo`. Self-service serves alice, bob, carol (with the stricter PSO) and dave
     /// (disabled). ada is an administrator, and hugo works at the helpdesk.
     #[must_use]
     pub fn demo() -> Self {
         let staff = &["SSPR-Users"];
-        let mut carol = Person::new("carol", "Carol Stone", "Copper-Meadow-Kettle-3", staff);
+        let mut carol = SeedUser::new("carol", "Carol Stone", "Copper-Meadow-Kettle-3", staff);
         carol.strict = true;
-        let mut dave = Person::new("dave", "Dave Brook", "Silver-Window-4", staff);
+        let mut dave = SeedUser::new("dave", "Dave Brook", "Silver-Window-4", staff);
         dave.disabled = true;
-        let mut ada = Person::new("ada", "Ada Field", "Marble-Lantern-5", &["SSPR-Admins"]);
+        let mut ada = SeedUser::new("ada", "Ada Field", "Marble-Lantern-5", &["SSPR-Admins"]);
         ada.protected = true;
         let people = vec![
-            Person::new("alice", "Alice Marsh", "Winter-Harbor-1", staff)
+            SeedUser::new("alice", "Alice Marsh", "Winter-Harbor-1", staff)
                 .working_in("Sales", "+44 20 7946 0101"),
-            Person::new("bob", "Bob Wood", "Amber-Bridge-2", staff).working_in("Sales", "+44 20 7946 0102"),
+            SeedUser::new("bob", "Bob Wood", "Amber-Bridge-2", staff).working_in("Sales", "+44 20 7946 0102"),
             carol.working_in("Finance", "+44 20 7946 0203"),
             dave.working_in("Warehouse", "+44 20 7946 0304"),
             ada,
-            Person::new("hugo", "Hugo Hill", "Velvet-Anchor-6", &["SSPR-Helpdesk"]),
+            SeedUser::new("hugo", "Hugo Hill", "Velvet-Anchor-6", &["SSPR-Helpdesk"]),
         ];
         Self { people, nested: Vec::new() }
     }
@@ -128,7 +128,7 @@ pub enum SeedError {
 ///
 /// # Errors
 /// When the seed is not valid, or the file cannot be written.
-pub fn seed(path: &Path, seed: &Seed) -> Result<bool, SeedError> {
+pub fn seed(path: &Path, seed: &DemoSeed) -> Result<bool, SeedError> {
     let users = seed.people.iter().map(user).collect::<Result<Vec<_>, _>>()?;
     let mut members: BTreeMap<&str, Vec<DistinguishedName>> = BTreeMap::new();
     for fixed in ["Domain Users", "SSPR-Admins", "SSPR-Helpdesk", "SSPR-Users"] {
@@ -143,9 +143,9 @@ pub fn seed(path: &Path, seed: &Seed) -> Result<bool, SeedError> {
         members.entry(inner).or_default();
         members.entry(outer).or_default().push(group_dn(inner)?);
     }
-    let groups = members.into_iter().map(|(name, members)| Ok(Group { dn: group_dn(name)?, members }));
-    let domain = Domain {
-        rules: Rules {
+    let groups = members.into_iter().map(|(name, members)| Ok(DemoGroup { dn: group_dn(name)?, members }));
+    let domain = DemoDomain {
+        rules: DemoPolicy {
             min_length: 8,
             complexity: true,
             history: 5,
@@ -157,31 +157,31 @@ pub fn seed(path: &Path, seed: &Seed) -> Result<bool, SeedError> {
         groups: groups.collect::<Result<Vec<_>, NameError>>()?,
         containers: BTreeMap::new(),
     };
-    Store::new(path.to_owned()).create(&domain).map_err(|error| match error {
-        StoreError::NotDone(error) | StoreError::Unknown(error) => SeedError::File(error),
+    DemoStore::new(path.to_owned()).create(&domain).map_err(|error| match error {
+        DemoStoreError::NotDone(error) | DemoStoreError::Unknown(error) => SeedError::File(error),
     })
 }
 
 fn group_dn(name: &str) -> Result<DistinguishedName, NameError> {
-    DistinguishedName::parse(&format!("CN={name},{GROUPS}"))
+    DistinguishedName::parse(&format!("CN={name},{GROUPS_OU}"))
 }
 
-fn user(person: &Person) -> Result<User, SeedError> {
-    let upn = format!("{}@{MAIL_DOMAIN}", person.account);
+fn user(person: &SeedUser) -> Result<DemoUser, SeedError> {
+    let upn = format!("{}@{EMAIL_DOMAIN}", person.account);
     let password = Password::parse(person.password.expose_secret().to_owned())?;
-    let strict = || -> Result<Pso, NameError> {
-        Ok(Pso { dn: DistinguishedName::parse(STRICT_PSO)?, min_length: STRICT_MIN_LENGTH })
+    let strict = || -> Result<DemoPso, NameError> {
+        Ok(DemoPso { dn: DistinguishedName::parse(STRICT_PSO)?, min_length: STRICT_MIN_LENGTH })
     };
-    Ok(User {
+    Ok(DemoUser {
         guid: uuid::Uuid::new_v4(),
-        dn: DistinguishedName::parse(&format!("CN={},{PEOPLE}", person.account))?,
+        dn: DistinguishedName::parse(&format!("CN={},{USERS_OU}", person.account))?,
         account: person.account.clone(),
         display_name: person.display_name.clone(),
         mail: Some(person.mail.clone().unwrap_or_else(|| upn.clone())),
         department: person.department.clone(),
         telephone: person.telephone.clone(),
         upn,
-        primary_group: DistinguishedName::parse(USERS)?,
+        primary_group: DistinguishedName::parse(USERS_GROUP)?,
         password: PasswordHash::of(&password).map_err(|_| SeedError::Hash)?,
         password_set: person.password_set,
         earlier: Vec::new(),

@@ -2,25 +2,25 @@
 //! processes can share it. A save writes a temporary file, calls fsync and renames it, so that a reader or a crash sees
 //! the old or the new file.
 
-use super::domain::Domain;
-use passquorum_domain::ports::DirectoryReason;
+use super::domain::DemoDomain;
+use passquorum_domain::ports::DirectoryErrorKind;
 use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
-pub(super) struct Store {
+pub(super) struct DemoStore {
     path: PathBuf,
 }
 
 #[derive(Debug)]
-pub(super) enum StoreError {
+pub(super) enum DemoStoreError {
     /// Nothing was changed.
     NotDone(io::Error),
     /// A change was written, but a crash may undo it.
     Unknown(io::Error),
 }
 
-impl Store {
+impl DemoStore {
     pub(super) fn new(path: PathBuf) -> Self {
         Self { path }
     }
@@ -28,10 +28,10 @@ impl Store {
     /// Runs `act` on the domain under the lock, and saves the changes if it succeeds.
     pub(super) fn transact<T>(
         &self,
-        act: impl FnOnce(&mut Domain) -> Result<T, DirectoryReason>,
-    ) -> Result<Result<T, DirectoryReason>, StoreError> {
-        let _lock = self.lock().map_err(StoreError::NotDone)?;
-        let before = self.load().map_err(StoreError::NotDone)?;
+        act: impl FnOnce(&mut DemoDomain) -> Result<T, DirectoryErrorKind>,
+    ) -> Result<Result<T, DirectoryErrorKind>, DemoStoreError> {
+        let _lock = self.lock().map_err(DemoStoreError::NotDone)?;
+        let before = self.load().map_err(DemoStoreError::NotDone)?;
         let mut after = before.clone();
         let outcome = act(&mut after);
         if outcome.is_ok() && after != before {
@@ -41,9 +41,9 @@ impl Store {
     }
 
     /// Writes the first version. Returns `false` when the file already exists.
-    pub(super) fn create(&self, domain: &Domain) -> Result<bool, StoreError> {
-        let _lock = self.lock().map_err(StoreError::NotDone)?;
-        if self.path.try_exists().map_err(StoreError::NotDone)? {
+    pub(super) fn create(&self, domain: &DemoDomain) -> Result<bool, DemoStoreError> {
+        let _lock = self.lock().map_err(DemoStoreError::NotDone)?;
+        if self.path.try_exists().map_err(DemoStoreError::NotDone)? {
             return Ok(false);
         }
         self.save(domain)?;
@@ -61,11 +61,11 @@ impl Store {
         Ok(file)
     }
 
-    fn load(&self) -> io::Result<Domain> {
+    fn load(&self) -> io::Result<DemoDomain> {
         Ok(serde_json::from_slice(&fs::read(&self.path)?)?)
     }
 
-    fn save(&self, domain: &Domain) -> Result<(), StoreError> {
+    fn save(&self, domain: &DemoDomain) -> Result<(), DemoStoreError> {
         let replace = || -> io::Result<()> {
             let temporary = self.path.with_extension("new");
             let mut file = File::create(&temporary)?;
@@ -73,8 +73,8 @@ impl Store {
             file.sync_all()?;
             fs::rename(temporary, &self.path)
         };
-        replace().map_err(StoreError::NotDone)?;
-        sync_directory(&self.path).map_err(StoreError::Unknown)
+        replace().map_err(DemoStoreError::NotDone)?;
+        sync_directory(&self.path).map_err(DemoStoreError::Unknown)
     }
 }
 

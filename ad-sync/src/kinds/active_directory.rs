@@ -2,21 +2,21 @@
 
 pub(crate) mod computers;
 pub(super) mod groups;
-pub(super) mod own_rights;
 pub(super) mod password;
 mod password_rules;
 pub(super) mod rights;
 pub(crate) mod security;
+pub(super) mod self_rights;
 pub(super) mod state;
 pub(super) mod test_objects;
 
-use crate::connection::schema::Schema;
-use crate::connection::{Connection, Entry};
-use crate::error::Fault;
+use crate::connection::schema::LdapSchema;
+use crate::connection::{LdapConnection, LdapEntry};
+use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use crate::users::dialect::{
-    AccountState, Dialect, GroupMembers, NewAttributes, Origin, RightsQuestion, StatePart, TestAccounts,
-    TestUser, member_values, single,
+    AccountState, GroupMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
+    TestAccounts, TestUser, member_values, single,
 };
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
@@ -24,22 +24,26 @@ use passquorum_domain::directory::{
     AccountUse, DistinguishedName, DomainLockout, DomainPasswordAges, DomainPasswordRules, ObjectGuid,
     UserRecord,
 };
-use passquorum_domain::policy::scope::Belonging;
+use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::{PasswordCheck, PasswordOwner, ResetOptions, RightsReport};
 
 pub(super) struct ActiveDirectory;
 
 #[async_trait]
-impl Dialect for ActiveDirectory {
-    fn schema(&self) -> &'static Schema {
-        &Schema::ACTIVE_DIRECTORY
+impl LdapDialect for ActiveDirectory {
+    fn schema(&self) -> &'static LdapSchema {
+        &LdapSchema::ACTIVE_DIRECTORY
     }
 
     fn state_attributes(&self, part: StatePart) -> &'static [&'static str] {
         state::attributes(part)
     }
 
-    async fn states(&self, connection: &Connection, users: &[Entry]) -> Result<Vec<AccountState>, Fault> {
+    async fn states(
+        &self,
+        connection: &LdapConnection,
+        users: &[LdapEntry],
+    ) -> Result<Vec<AccountState>, LdapRequestError> {
         let mut states = Vec::new();
         for user in users {
             states.push(state::of(connection, user).await?);
@@ -49,18 +53,18 @@ impl Dialect for ActiveDirectory {
 
     async fn groups_of(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         guid: ObjectGuid,
         groups: &[DistinguishedName],
-    ) -> Result<Belonging, Fault> {
+    ) -> Result<ScopeMemberships, LdapRequestError> {
         groups::of_user(connection, guid, groups).await
     }
 
     async fn members(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         group: &DistinguishedName,
-    ) -> Result<GroupMembers, Fault> {
+    ) -> Result<GroupMembers, LdapRequestError> {
         groups::members(connection, group).await.map(GroupMembers::Filter)
     }
 
@@ -69,17 +73,17 @@ impl Dialect for ActiveDirectory {
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
         password: &Password,
-    ) -> Result<PasswordCheck, Fault> {
+    ) -> Result<PasswordCheck, LdapRequestError> {
         password::check(lease, guid, password).await
     }
 
     async fn reset(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         guid: ObjectGuid,
         new: &Password,
         options: ResetOptions,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), LdapRequestError> {
         password::reset(connection, guid, new, options).await
     }
 
@@ -89,15 +93,19 @@ impl Dialect for ActiveDirectory {
         guid: ObjectGuid,
         old: &Password,
         new: &Password,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), LdapRequestError> {
         password::change(&lease.connection, guid, old, new).await
     }
 
-    async fn unlock(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
+    async fn unlock(&self, connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
         password::unlock(connection, guid).await
     }
 
-    async fn may_change(&self, connection: &Connection, guid: ObjectGuid) -> Result<bool, Fault> {
+    async fn may_change(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<bool, LdapRequestError> {
         password::may_change(connection, guid).await
     }
 
@@ -107,49 +115,68 @@ impl Dialect for ActiveDirectory {
         guid: ObjectGuid,
         _: Option<&Password>,
         attribute: &str,
-    ) -> Result<bool, Fault> {
-        own_rights::may_write(&lease.connection, guid, attribute).await
+    ) -> Result<bool, LdapRequestError> {
+        self_rights::may_write(&lease.connection, guid, attribute).await
     }
 
-    async fn enable(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
+    async fn enable(&self, connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
         password::enable(connection, guid).await
     }
 
-    async fn set_must_change(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
+    async fn set_must_change(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<(), LdapRequestError> {
         password::set_must_change(connection, guid).await
     }
 
-    async fn rules(&self, connection: &Connection, guid: ObjectGuid) -> Result<DomainPasswordRules, Fault> {
+    async fn rules(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<DomainPasswordRules, LdapRequestError> {
         password_rules::read(connection, guid).await
     }
 
     async fn owner(
         &self,
-        connection: &Connection,
-        origin: Origin<'_>,
+        connection: &LdapConnection,
+        origin: ResponseOrigin<'_>,
         guid: ObjectGuid,
-    ) -> Result<PasswordOwner, Fault> {
+    ) -> Result<PasswordOwner, LdapRequestError> {
         password::owner(self, connection, origin, guid).await
     }
 
-    async fn ages(&self, connection: &Connection, guid: ObjectGuid) -> Result<DomainPasswordAges, Fault> {
+    async fn ages(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<DomainPasswordAges, LdapRequestError> {
         password_rules::ages(connection, guid).await
     }
 
-    async fn strictest_lockout(&self, connection: &Connection) -> Result<Option<DomainLockout>, Fault> {
+    async fn strictest_lockout(
+        &self,
+        connection: &LdapConnection,
+    ) -> Result<Option<DomainLockout>, LdapRequestError> {
         password_rules::strictest_lockout(connection).await
     }
 
-    async fn account_use(&self, connection: &Connection, guid: ObjectGuid) -> Result<AccountUse, Fault> {
+    async fn account_use(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<AccountUse, LdapRequestError> {
         state::account_use(connection, guid).await
     }
 
     async fn rights(
         &self,
-        connection: &Connection,
-        origin: Origin<'_>,
-        question: &RightsQuestion<'_>,
-    ) -> Result<RightsReport, Fault> {
+        connection: &LdapConnection,
+        origin: ResponseOrigin<'_>,
+        question: &RightsCheckParams<'_>,
+    ) -> Result<RightsReport, LdapRequestError> {
         rights::check(self, connection, origin, question).await
     }
 }
@@ -160,32 +187,40 @@ impl TestAccounts for ActiveDirectory {
         [single([("objectClass", "group"), ("sAMAccountName", name)]), member_values(members)].concat()
     }
 
-    async fn describe(&self, connection: &Connection) -> Result<String, Fault> {
+    async fn describe(&self, connection: &LdapConnection) -> Result<String, LdapRequestError> {
         test_objects::describe(connection).await
     }
 
     async fn add_user(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         user: &TestUser<'_>,
         common: NewAttributes,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), LdapRequestError> {
         test_objects::add_user(connection, user, common).await
     }
 
-    async fn lockout_threshold(&self, connection: &Connection, guid: ObjectGuid) -> Result<u32, Fault> {
+    async fn lockout_threshold(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<u32, LdapRequestError> {
         password_rules::lockout_threshold(connection, guid).await
     }
 
     async fn primary_group(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         user: &UserRecord,
-    ) -> Result<Option<DistinguishedName>, Fault> {
+    ) -> Result<Option<DistinguishedName>, LdapRequestError> {
         test_objects::primary_group(connection, user.user.guid).await.map(Some)
     }
 
-    async fn protect(&self, connection: &Connection, user: &DistinguishedName) -> Result<(), Fault> {
+    async fn protect(
+        &self,
+        connection: &LdapConnection,
+        user: &DistinguishedName,
+    ) -> Result<(), LdapRequestError> {
         test_objects::protect(connection, user).await
     }
 }

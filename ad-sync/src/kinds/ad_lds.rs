@@ -3,17 +3,17 @@
 //! Passwords, locks and groups work as in a domain. Attributes of their own replace the flags of `userAccountControl`, and `cn` stands
 //! for the account name. The password policy is that of the host, which LDAP does not show.
 
-use super::active_directory::rights::{RESET_PASSWORD, WRITABLE, class_of, held, names};
-use super::active_directory::security::{self, CONTROL_ACCESS, Descriptor, Grant};
-use super::active_directory::{groups, own_rights, password, state, test_objects};
+use super::active_directory::rights::{ALLOWED_ATTRIBUTES_ATTR, RESET_PASSWORD_RIGHT, class_of, held, names};
+use super::active_directory::security::{self, AccessDecision, CONTROL_ACCESS, SecurityDescriptor};
+use super::active_directory::{groups, password, self_rights, state, test_objects};
 use super::sampled_rights::RightsSample;
-use crate::connection::schema::Schema;
-use crate::connection::{Change, Connection, Entry, dn_of, filter};
-use crate::error::Fault;
+use crate::connection::schema::LdapSchema;
+use crate::connection::{AttributeChange, LdapConnection, LdapEntry, dn_of, filter};
+use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use crate::users::dialect::{
-    AccountState, Dialect, GroupMembers, NewAttributes, Origin, RightsQuestion, StatePart, TestAccounts,
-    TestUser, member_values, single,
+    AccountState, GroupMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
+    TestAccounts, TestUser, member_values, single,
 };
 use crate::users::{find, identity, time};
 use async_trait::async_trait;
@@ -23,56 +23,62 @@ use passquorum_domain::directory::{
     AccountStatus, DirectoryKind, DistinguishedName, DomainLockout, DomainPasswordAges, DomainPasswordRules,
     ObjectGuid,
 };
-use passquorum_domain::policy::scope::Belonging;
+use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::{
-    DirectoryReason, PasswordCheck, PasswordOwner, ResetOptions, Right, RightStatus, RightsReport,
+    AccessRight, DirectoryErrorKind, PasswordCheck, PasswordOwner, ResetOptions, RightStatus, RightsReport,
 };
 
-const DISABLED: &str = "msDS-UserAccountDisabled";
+const DISABLED_ATTR: &str = "msDS-UserAccountDisabled";
 /// Computed (MS-ADTS 3.1.1.4.5.25).
-const LOCKED: &str = "ms-DS-UserAccountAutoLocked";
+const LOCKED_ATTR: &str = "ms-DS-UserAccountAutoLocked";
 /// Computed. It also holds while a change is demanded.
-const PASSWORD_EXPIRED: &str = "msDS-UserPasswordExpired";
-const NEVER_EXPIRES: &str = "msDS-UserDontExpirePassword";
+const PASSWORD_EXPIRED_ATTR: &str = "msDS-UserPasswordExpired";
+const NEVER_EXPIRES_ATTR: &str = "msDS-UserDontExpirePassword";
 
-const SCHEMA: Schema = Schema {
+const SCHEMA: LdapSchema = LdapSchema {
     kind: DirectoryKind::AdLds,
     // A userProxy has no password of its own.
     users: "(&(objectCategory=person)(objectClass=user))",
     renamed: &[("sAMAccountName", "cn")],
-    ..Schema::ACTIVE_DIRECTORY
+    ..LdapSchema::ACTIVE_DIRECTORY
 };
 
 pub(super) struct AdLds;
 
 #[async_trait]
-impl Dialect for AdLds {
-    fn schema(&self) -> &'static Schema {
+impl LdapDialect for AdLds {
+    fn schema(&self) -> &'static LdapSchema {
         &SCHEMA
     }
 
     fn state_attributes(&self, part: StatePart) -> &'static [&'static str] {
         match part {
-            StatePart::Status => &[DISABLED, LOCKED, PASSWORD_EXPIRED, "accountExpires", "pwdLastSet"],
-            StatePart::Expiry => &[DISABLED, NEVER_EXPIRES, "pwdLastSet"],
+            StatePart::Status => {
+                &[DISABLED_ATTR, LOCKED_ATTR, PASSWORD_EXPIRED_ATTR, "accountExpires", "pwdLastSet"]
+            }
+            StatePart::Expiry => &[DISABLED_ATTR, NEVER_EXPIRES_ATTR, "pwdLastSet"],
         }
     }
 
-    async fn states(&self, connection: &Connection, users: &[Entry]) -> Result<Vec<AccountState>, Fault> {
+    async fn states(
+        &self,
+        connection: &LdapConnection,
+        users: &[LdapEntry],
+    ) -> Result<Vec<AccountState>, LdapRequestError> {
         let mut states = Vec::new();
         for user in users {
             let status = AccountStatus {
-                locked: user.is_true(LOCKED),
-                disabled: user.is_true(DISABLED),
+                locked: user.is_true(LOCKED_ATTR),
+                disabled: user.is_true(DISABLED_ATTR),
                 expired: state::has_expired(connection, user.number("accountExpires")).await?,
-                must_change_password: user.is_true(PASSWORD_EXPIRED),
+                must_change_password: user.is_true(PASSWORD_EXPIRED_ATTR),
             };
             let password_set = user.number("pwdLastSet").and_then(time::instant_of);
             states.push(AccountState {
                 status,
                 password_set,
                 password_expires: None,
-                can_be_demanded: !user.is_true(NEVER_EXPIRES),
+                can_be_demanded: !user.is_true(NEVER_EXPIRES_ATTR),
             });
         }
         Ok(states)
@@ -80,18 +86,18 @@ impl Dialect for AdLds {
 
     async fn groups_of(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         guid: ObjectGuid,
         groups: &[DistinguishedName],
-    ) -> Result<Belonging, Fault> {
+    ) -> Result<ScopeMemberships, LdapRequestError> {
         groups::of_user(connection, guid, groups).await
     }
 
     async fn members(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         group: &DistinguishedName,
-    ) -> Result<GroupMembers, Fault> {
+    ) -> Result<GroupMembers, LdapRequestError> {
         groups::members(connection, group).await.map(GroupMembers::Filter)
     }
 
@@ -100,17 +106,17 @@ impl Dialect for AdLds {
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
         password: &Password,
-    ) -> Result<PasswordCheck, Fault> {
+    ) -> Result<PasswordCheck, LdapRequestError> {
         password::check(lease, guid, password).await
     }
 
     async fn reset(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         guid: ObjectGuid,
         new: &Password,
         options: ResetOptions,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), LdapRequestError> {
         // The control for policy hints would also enforce a minimum age that cannot be read, and shut out who forgets a young password.
         password::replace(connection, guid, new, options, Vec::new()).await
     }
@@ -121,15 +127,19 @@ impl Dialect for AdLds {
         guid: ObjectGuid,
         old: &Password,
         new: &Password,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), LdapRequestError> {
         password::change(&lease.connection, guid, old, new).await
     }
 
-    async fn unlock(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
+    async fn unlock(&self, connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
         password::unlock(connection, guid).await
     }
 
-    async fn may_change(&self, connection: &Connection, guid: ObjectGuid) -> Result<bool, Fault> {
+    async fn may_change(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<bool, LdapRequestError> {
         password::may_change(connection, guid).await
     }
 
@@ -139,34 +149,44 @@ impl Dialect for AdLds {
         guid: ObjectGuid,
         _: Option<&Password>,
         attribute: &str,
-    ) -> Result<bool, Fault> {
-        own_rights::may_write(&lease.connection, guid, attribute).await
+    ) -> Result<bool, LdapRequestError> {
+        self_rights::may_write(&lease.connection, guid, attribute).await
     }
 
-    async fn enable(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
-        if !identity::read(connection, guid, &[DISABLED]).await?.is_true(DISABLED) {
+    async fn enable(&self, connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
+        if !identity::read(connection, guid, &[DISABLED_ATTR]).await?.is_true(DISABLED_ATTR) {
             return Ok(());
         }
-        connection.modify(&dn_of(guid), vec![Change::Set(DISABLED, b"FALSE".to_vec())], Vec::new()).await
+        connection
+            .modify(&dn_of(guid), vec![AttributeChange::Set(DISABLED_ATTR, b"FALSE".to_vec())], Vec::new())
+            .await
     }
 
-    async fn set_must_change(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
-        if identity::read(connection, guid, &[NEVER_EXPIRES]).await?.is_true(NEVER_EXPIRES) {
-            return Err(Fault::Because(DirectoryReason::NeverDemanded));
+    async fn set_must_change(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<(), LdapRequestError> {
+        if identity::read(connection, guid, &[NEVER_EXPIRES_ATTR]).await?.is_true(NEVER_EXPIRES_ATTR) {
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::NeverDemanded));
         }
         password::demand_change(connection, guid).await
     }
 
-    async fn rules(&self, _: &Connection, _: ObjectGuid) -> Result<DomainPasswordRules, Fault> {
+    async fn rules(
+        &self,
+        _: &LdapConnection,
+        _: ObjectGuid,
+    ) -> Result<DomainPasswordRules, LdapRequestError> {
         Ok(DomainPasswordRules::UNREADABLE)
     }
 
     async fn owner(
         &self,
-        connection: &Connection,
-        origin: Origin<'_>,
+        connection: &LdapConnection,
+        origin: ResponseOrigin<'_>,
         guid: ObjectGuid,
-    ) -> Result<PasswordOwner, Fault> {
+    ) -> Result<PasswordOwner, LdapRequestError> {
         Ok(PasswordOwner {
             record: find::read(self, connection, origin, guid).await?,
             may_change: password::may_change(connection, guid).await?,
@@ -174,63 +194,64 @@ impl Dialect for AdLds {
         })
     }
 
-    async fn ages(&self, _: &Connection, _: ObjectGuid) -> Result<DomainPasswordAges, Fault> {
+    async fn ages(&self, _: &LdapConnection, _: ObjectGuid) -> Result<DomainPasswordAges, LdapRequestError> {
         Ok(DomainPasswordAges::default())
     }
 
-    async fn strictest_lockout(&self, _: &Connection) -> Result<Option<DomainLockout>, Fault> {
+    async fn strictest_lockout(&self, _: &LdapConnection) -> Result<Option<DomainLockout>, LdapRequestError> {
         Ok(None)
     }
 
     async fn rights(
         &self,
-        connection: &Connection,
-        origin: Origin<'_>,
-        question: &RightsQuestion<'_>,
-    ) -> Result<RightsReport, Fault> {
-        let root = connection.read("", filter::ANY, &["tokenGroups"]).await?;
+        connection: &LdapConnection,
+        origin: ResponseOrigin<'_>,
+        question: &RightsCheckParams<'_>,
+    ) -> Result<RightsReport, LdapRequestError> {
+        let root = connection.read("", filter::ANY_OBJECT, &["tokenGroups"]).await?;
         let token = root.iter().flat_map(|root| root.values("tokenGroups")).map(<[u8]>::to_vec).collect();
         let (mut sample, users) = RightsSample::take(self, connection, origin, question).await?;
         for sampled in &users {
-            let wanted = ["objectClass", WRITABLE, security::LIST];
+            let wanted = ["objectClass", ALLOWED_ATTRIBUTES_ATTR, security::DESCRIPTOR_ATTR];
             let found = connection
                 .search_with(
                     sampled.user.as_str(),
                     Scope::Base,
-                    filter::ANY,
+                    filter::ANY_OBJECT,
                     &wanted,
                     1,
                     vec![security::list_only()],
                 )
                 .await?;
             let Some(user) = found.first() else { continue };
-            let descriptor = user.values(security::LIST).first().copied().and_then(Descriptor::parse);
+            let descriptor =
+                user.values(security::DESCRIPTOR_ATTR).first().copied().and_then(SecurityDescriptor::parse);
             let standing = |right| match descriptor
                 .as_ref()
                 .map(|rights| rights.grants(&token, CONTROL_ACCESS, &[right], class_of(user)))
             {
-                Some(Grant::Given) => RightStatus::Held,
-                Some(Grant::Withheld) if !token.is_empty() => RightStatus::Missing,
+                Some(AccessDecision::Allowed) => RightStatus::Held,
+                Some(AccessDecision::Denied) if !token.is_empty() => RightStatus::Missing,
                 _ => RightStatus::Unknown,
             };
-            sample.note(sampled, Right::ResetPassword, standing(RESET_PASSWORD));
+            sample.note(sampled, AccessRight::ResetPassword, standing(RESET_PASSWORD_RIGHT));
             // A domain grants it to everyone, which an instance need not do.
             let warning = format!(
                 "{}: the account lacks the right Change Password, so users cannot change theirs",
                 sampled.place
             );
-            if standing(password::CHANGE_PASSWORD) == RightStatus::Missing
+            if standing(password::CHANGE_PASSWORD_RIGHT) == RightStatus::Missing
                 && !sample.report.warnings.contains(&warning)
             {
                 sample.report.warnings.push(warning);
             }
             for attribute in
-                ["lockoutTime", "pwdLastSet", DISABLED].into_iter().chain(question.profiles.names())
+                ["lockoutTime", "pwdLastSet", DISABLED_ATTR].into_iter().chain(question.profiles.names())
             {
                 sample.note(
                     sampled,
-                    Right::Write(attribute.to_owned()),
-                    held(names(user, WRITABLE, attribute)),
+                    AccessRight::Write(attribute.to_owned()),
+                    held(names(user, ALLOWED_ATTRIBUTES_ATTR, attribute)),
                 );
             }
         }
@@ -244,23 +265,23 @@ impl TestAccounts for AdLds {
         [single([("objectClass", "group")]), member_values(members)].concat()
     }
 
-    async fn describe(&self, _: &Connection) -> Result<String, Fault> {
+    async fn describe(&self, _: &LdapConnection) -> Result<String, LdapRequestError> {
         Ok(DirectoryKind::AdLds.to_string())
     }
 
     async fn add_user(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         user: &TestUser<'_>,
         common: NewAttributes,
-    ) -> Result<(), Fault> {
-        let own = single([(DISABLED, if user.is_disabled { "TRUE" } else { "FALSE" })]);
+    ) -> Result<(), LdapRequestError> {
+        let own = single([(DISABLED_ATTR, if user.is_disabled { "TRUE" } else { "FALSE" })]);
         connection
             .add(user.dn.as_str(), [common, own, test_objects::bindable(connection, user).await?].concat())
             .await
     }
 
-    async fn lockout_threshold(&self, _: &Connection, _: ObjectGuid) -> Result<u32, Fault> {
+    async fn lockout_threshold(&self, _: &LdapConnection, _: ObjectGuid) -> Result<u32, LdapRequestError> {
         Ok(0)
     }
 }

@@ -3,11 +3,11 @@
 //! The server writes the date on which a password expires into the user's entry. The first second of 1970 there demands a change.
 
 use super::standard::server::{
-    CONTAINERS, GROUPS, OWN_POLICY, ServerPolicy, StandardServer, duration, positive,
+    CONTAINER_SCHEMA, GROUP_SCHEMA, ServerPolicy, StandardServer, USER_POLICY_ATTR, duration, positive,
 };
-use crate::connection::schema::{IdentityForm, Schema};
-use crate::connection::{Change, Connection, Entry, filter};
-use crate::error::Fault;
+use crate::connection::schema::{GuidFormat, LdapSchema};
+use crate::connection::{AttributeChange, LdapConnection, LdapEntry, filter};
+use crate::error::LdapRequestError;
 use crate::users::dialect::AccountState;
 use crate::users::time;
 use async_trait::async_trait;
@@ -17,19 +17,19 @@ use passquorum_domain::directory::{
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_rules::rule::{RepetitionRule, RequiredRule, Rule};
 
-const DISABLED: &str = "nsAccountLock";
-const FAILURES: &str = "passwordRetryCount";
-const LOCKED_UNTIL: &str = "accountUnlockTime";
-const EXPIRES: &str = "passwordExpirationTime";
-const YOUNG_UNTIL: &str = "passwordAllowChangeTime";
-/// In [`LOCKED_UNTIL`] it means for good.
-const EPOCH: &str = "19700101000000Z";
+const DISABLED_ATTR: &str = "nsAccountLock";
+const RETRY_COUNT_ATTR: &str = "passwordRetryCount";
+const UNLOCK_TIME_ATTR: &str = "accountUnlockTime";
+const EXPIRATION_TIME_ATTR: &str = "passwordExpirationTime";
+const ALLOW_CHANGE_TIME_ATTR: &str = "passwordAllowChangeTime";
+/// In [`UNLOCK_TIME_ATTR`] it means for good.
+const EPOCH_TIME: &str = "19700101000000Z";
 
-const SCHEMA: Schema = Schema {
+const SCHEMA: LdapSchema = LdapSchema {
     kind: DirectoryKind::Ds389,
     users: "(&(|(objectClass=inetOrgPerson)(objectClass=nsOrgPerson))(uid=*))",
-    groups: GROUPS,
-    containers: CONTAINERS,
+    groups: GROUP_SCHEMA,
+    containers: CONTAINER_SCHEMA,
     // Entries that are older than the plug-in for entryUUID lack that attribute, and every entry has nsUniqueId.
     renamed: &[
         ("objectGUID", "nsUniqueId"),
@@ -38,10 +38,10 @@ const SCHEMA: Schema = Schema {
         ("department", "departmentNumber"),
         ("employeeID", "employeeNumber"),
     ],
-    identity: IdentityForm::Text(&[8, 16, 24]),
+    identity: GuidFormat::Text(&[8, 16, 24]),
 };
 
-const POLICY: &[&str] = &[
+const POLICY_ATTRS: &[&str] = &[
     "passwordCheckSyntax",
     "passwordMinLength",
     "passwordMinCategories",
@@ -68,24 +68,39 @@ pub(super) struct Ds389;
 
 #[async_trait]
 impl StandardServer for Ds389 {
-    fn schema(&self) -> &'static Schema {
+    fn schema(&self) -> &'static LdapSchema {
         &SCHEMA
     }
 
     fn state_attributes(&self) -> &'static [&'static str] {
-        &["cn", OWN_POLICY, DISABLED, FAILURES, LOCKED_UNTIL, EXPIRES, YOUNG_UNTIL, "pwdUpdateTime"]
+        &[
+            "cn",
+            USER_POLICY_ATTR,
+            DISABLED_ATTR,
+            RETRY_COUNT_ATTR,
+            UNLOCK_TIME_ATTR,
+            EXPIRATION_TIME_ATTR,
+            ALLOW_CHANGE_TIME_ATTR,
+            "pwdUpdateTime",
+        ]
     }
 
     fn written_attributes(&self) -> &'static [(&'static str, &'static str)] {
-        &[(DISABLED, "false"), (FAILURES, "0"), (LOCKED_UNTIL, EPOCH), (EXPIRES, EPOCH), (YOUNG_UNTIL, EPOCH)]
+        &[
+            (DISABLED_ATTR, "false"),
+            (RETRY_COUNT_ATTR, "0"),
+            (UNLOCK_TIME_ATTR, EPOCH_TIME),
+            (EXPIRATION_TIME_ATTR, EPOCH_TIME),
+            (ALLOW_CHANGE_TIME_ATTR, EPOCH_TIME),
+        ]
     }
 
     fn policies(&self) -> (&'static str, &'static [&'static str]) {
-        ("(&(objectClass=ldapSubEntry)(objectClass=passwordPolicy))", POLICY)
+        ("(&(objectClass=ldapSubEntry)(objectClass=passwordPolicy))", POLICY_ATTRS)
     }
 
     /// What a policy of a subtree or a user leaves out has the server's default.
-    fn policy(&self, entry: &Entry, source: RulesSource) -> ServerPolicy {
+    fn policy(&self, entry: &LdapEntry, source: RulesSource) -> ServerPolicy {
         let count = |switch, attribute, default: u32| {
             let number = if entry.text(attribute).is_some() {
                 positive(entry, attribute)
@@ -134,25 +149,26 @@ impl StandardServer for Ds389 {
         }
     }
 
-    async fn default_policy(&self, connection: &Connection) -> Result<ServerPolicy, Fault> {
+    async fn default_policy(&self, connection: &LdapConnection) -> Result<ServerPolicy, LdapRequestError> {
         let entry = connection
-            .read("cn=config", filter::ANY, POLICY)
+            .read("cn=config", filter::ANY_OBJECT, POLICY_ATTRS)
             .await?
             .filter(|entry| entry.text("passwordCheckSyntax").is_some());
         Ok(entry.map_or(ServerPolicy::UNREADABLE, |entry| self.policy(&entry, RulesSource::Domain)))
     }
 
-    fn state(&self, user: &Entry, policy: &ServerPolicy, now: Timestamp) -> AccountState {
+    fn state(&self, user: &LdapEntry, policy: &ServerPolicy, now: Timestamp) -> AccountState {
         let at = |attribute| user.text(attribute).and_then(time::instant);
-        let is_epoch = |attribute| user.text(attribute) == Some(EPOCH);
+        let is_epoch = |attribute| user.text(attribute) == Some(EPOCH_TIME);
         let threshold = policy.lockout.map_or(1, |lockout| lockout.threshold);
-        let password_expires = at(EXPIRES).filter(|_| policy.maximum_age.is_some() && !is_epoch(EXPIRES));
+        let password_expires = at(EXPIRATION_TIME_ATTR)
+            .filter(|_| policy.maximum_age.is_some() && !is_epoch(EXPIRATION_TIME_ATTR));
         let status = AccountStatus {
-            locked: positive(user, FAILURES).is_some_and(|failures| failures >= threshold)
-                && (is_epoch(LOCKED_UNTIL) || at(LOCKED_UNTIL).is_some_and(|end| now < end)),
-            disabled: user.is_true(DISABLED),
+            locked: positive(user, RETRY_COUNT_ATTR).is_some_and(|failures| failures >= threshold)
+                && (is_epoch(UNLOCK_TIME_ATTR) || at(UNLOCK_TIME_ATTR).is_some_and(|end| now < end)),
+            disabled: user.is_true(DISABLED_ATTR),
             expired: false,
-            must_change_password: (policy.demands_change && is_epoch(EXPIRES))
+            must_change_password: (policy.demands_change && is_epoch(EXPIRATION_TIME_ATTR))
                 || password_expires.is_some_and(|end| end <= now),
         };
         AccountState {
@@ -163,31 +179,34 @@ impl StandardServer for Ds389 {
         }
     }
 
-    fn unlocking(&self, _: &Entry) -> Vec<Change<'static>> {
-        vec![Change::Set(FAILURES, b"0".to_vec()), Change::SetAll(LOCKED_UNTIL, Vec::new())]
+    fn unlocking(&self, _: &LdapEntry) -> Vec<AttributeChange<'static>> {
+        vec![
+            AttributeChange::Set(RETRY_COUNT_ATTR, b"0".to_vec()),
+            AttributeChange::SetAll(UNLOCK_TIME_ATTR, Vec::new()),
+        ]
     }
 
-    fn enabling(&self) -> Change<'static> {
-        Change::SetAll(DISABLED, Vec::new())
+    fn enabling(&self) -> AttributeChange<'static> {
+        AttributeChange::SetAll(DISABLED_ATTR, Vec::new())
     }
 
-    fn disabling(&self) -> Change<'static> {
-        Change::Set(DISABLED, b"true".to_vec())
+    fn disabling(&self) -> AttributeChange<'static> {
+        AttributeChange::Set(DISABLED_ATTR, b"true".to_vec())
     }
 
-    fn demanding(&self) -> Change<'static> {
-        Change::Set(EXPIRES, EPOCH.into())
+    fn demanding(&self) -> AttributeChange<'static> {
+        AttributeChange::Set(EXPIRATION_TIME_ATTR, EPOCH_TIME.into())
     }
 
     /// Without a date the server writes one at the next bind.
-    fn not_demanding(&self, policy: &ServerPolicy, now: Timestamp) -> Change<'static> {
-        Change::SetAll(
-            EXPIRES,
+    fn not_demanding(&self, policy: &ServerPolicy, now: Timestamp) -> AttributeChange<'static> {
+        AttributeChange::SetAll(
+            EXPIRATION_TIME_ATTR,
             Vec::from_iter(policy.maximum_age.map(|age| time::generalized(now.plus(age)).into_bytes())),
         )
     }
 
     fn minimum_age_exemption(&self) -> (&'static str, Vec<Vec<u8>>) {
-        (YOUNG_UNTIL, Vec::new())
+        (ALLOW_CHANGE_TIME_ATTR, Vec::new())
     }
 }

@@ -1,15 +1,15 @@
 //! Picks the users on whom the rights of the access account are checked, and sums up the results for each place.
 
-use crate::connection::{Connection, NO_SUCH_OBJECT};
-use crate::error::Fault;
-use crate::users::dialect::{Dialect, Origin, RightsQuestion};
+use crate::connection::{LdapConnection, NO_SUCH_OBJECT};
+use crate::error::LdapRequestError;
+use crate::users::dialect::{LdapDialect, ResponseOrigin, RightsCheckParams};
 use crate::users::find;
 use ldap3::Scope;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::{Found, Right, RightCheck, RightStatus, RightsReport};
+use passquorum_domain::ports::{AccessRight, RightCheck, RightStatus, RightsReport, UserLookup};
 
 /// The most users of one place. Each costs a request for each right.
-const SAMPLE: i32 = 10;
+const SAMPLE_SIZE: i32 = 10;
 
 pub(super) struct RightsSample {
     pub(super) report: RightsReport,
@@ -23,11 +23,11 @@ pub(super) struct SampledUser {
 impl RightsSample {
     /// Also notes whether the users can be read.
     pub(super) async fn take(
-        dialect: &dyn Dialect,
-        connection: &Connection,
-        origin: Origin<'_>,
-        question: &RightsQuestion<'_>,
-    ) -> Result<(Self, Vec<SampledUser>), Fault> {
+        dialect: &dyn LdapDialect,
+        connection: &LdapConnection,
+        origin: ResponseOrigin<'_>,
+        question: &RightsCheckParams<'_>,
+    ) -> Result<(Self, Vec<SampledUser>), LdapRequestError> {
         let account = question.account.to_owned();
         let dc = origin.dc.to_owned();
         let checks = Vec::new();
@@ -36,9 +36,9 @@ impl RightsSample {
         let mut places = question.asked.below.clone();
         for name in &question.asked.users {
             match find::find(dialect, connection, origin, question.base, name).await? {
-                Found::One(user) => places.push(user.dn),
-                Found::Nobody => warnings.push(format!("no user is called {name}")),
-                Found::Several => warnings.push(format!("more than one user is called {name}")),
+                UserLookup::One(user) => places.push(user.dn),
+                UserLookup::NotFound => warnings.push(format!("no user is called {name}")),
+                UserLookup::Ambiguous => warnings.push(format!("more than one user is called {name}")),
             }
         }
         let mut sample = Self { report: RightsReport { account, dc, users: 0, checks, protected, warnings } };
@@ -46,10 +46,10 @@ impl RightsSample {
         for place in places {
             let wanted = ["objectGUID", "sAMAccountName"];
             let found = match connection
-                .search(place.as_str(), Scope::Subtree, dialect.schema().users, &wanted, SAMPLE)
+                .search(place.as_str(), Scope::Subtree, dialect.schema().users, &wanted, SAMPLE_SIZE)
                 .await
             {
-                Err(Fault::Refused(result)) if result.rc == NO_SUCH_OBJECT => Vec::new(),
+                Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => Vec::new(),
                 found => found?,
             };
             if found.is_empty() {
@@ -57,7 +57,7 @@ impl RightsSample {
                     .report
                     .warnings
                     .push(format!("{place}: there are no users, or the account may not see them"));
-                sample.note_at(&place, Right::ReadUser, RightStatus::Unknown);
+                sample.note_at(&place, AccessRight::ReadUser, RightStatus::Unknown);
             }
             for entry in found {
                 let Ok(user) = DistinguishedName::parse(entry.dn()) else { continue };
@@ -65,7 +65,7 @@ impl RightsSample {
                 let is_read = entry.guid().is_some() && entry.text("sAMAccountName").is_some();
                 sample.note(
                     &sampled,
-                    Right::ReadUser,
+                    AccessRight::ReadUser,
                     if is_read { RightStatus::Held } else { RightStatus::Missing },
                 );
                 sample.report.users += 1;
@@ -75,7 +75,7 @@ impl RightsSample {
         Ok((sample, users))
     }
 
-    pub(super) fn note_at(&mut self, at: &DistinguishedName, right: Right, standing: RightStatus) {
+    pub(super) fn note_at(&mut self, at: &DistinguishedName, right: AccessRight, standing: RightStatus) {
         self.report.checks.push(RightCheck { right, at: at.clone(), standing, lacking: 0, example: None });
     }
 
@@ -83,7 +83,7 @@ impl RightsSample {
     pub(super) fn note(
         &mut self,
         SampledUser { place, user }: &SampledUser,
-        right: Right,
+        right: AccessRight,
         standing: RightStatus,
     ) {
         let is_it = |check: &RightCheck| check.right == right && check.at == *place;

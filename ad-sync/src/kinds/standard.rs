@@ -7,13 +7,13 @@ mod policies;
 mod rights;
 pub(super) mod server;
 
-use crate::connection::schema::Schema;
-use crate::connection::{Connection, Entry, filter};
-use crate::error::Fault;
+use crate::connection::schema::LdapSchema;
+use crate::connection::{LdapConnection, LdapEntry, filter};
+use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use crate::users::dialect::{
-    AccountState, Dialect, GroupMembers, NewAttributes, Origin, RightsQuestion, StatePart, TestAccounts,
-    TestUser, member_values, single,
+    AccountState, GroupMembers, LdapDialect, NewAttributes, ResponseOrigin, RightsCheckParams, StatePart,
+    TestAccounts, TestUser, member_values, single,
 };
 use crate::users::find;
 use async_trait::async_trait;
@@ -21,18 +21,18 @@ use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     DistinguishedName, DomainLockout, DomainPasswordAges, DomainPasswordRules, ObjectGuid,
 };
-use passquorum_domain::policy::scope::Belonging;
+use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::{
-    DirectoryReason, PasswordCheck, PasswordOwner, ResetOptions, RightStatus, RightsReport,
+    DirectoryErrorKind, PasswordCheck, PasswordOwner, ResetOptions, RightStatus, RightsReport,
 };
-use policies::{Policies, PolicyUser, now};
+use policies::{PolicyUser, ServerPolicyCache, now};
 use server::StandardServer;
 
-pub(super) struct Standard(pub(super) &'static dyn StandardServer);
+pub(super) struct StandardDialect(pub(super) &'static dyn StandardServer);
 
 #[async_trait]
-impl Dialect for Standard {
-    fn schema(&self) -> &'static Schema {
+impl LdapDialect for StandardDialect {
+    fn schema(&self) -> &'static LdapSchema {
         self.0.schema()
     }
 
@@ -40,8 +40,12 @@ impl Dialect for Standard {
         self.0.state_attributes()
     }
 
-    async fn states(&self, connection: &Connection, users: &[Entry]) -> Result<Vec<AccountState>, Fault> {
-        let mut policies = Policies::read(self.0, connection).await?;
+    async fn states(
+        &self,
+        connection: &LdapConnection,
+        users: &[LdapEntry],
+    ) -> Result<Vec<AccountState>, LdapRequestError> {
+        let mut policies = ServerPolicyCache::read(self.0, connection).await?;
         let mut states = Vec::new();
         for user in users {
             states.push(self.0.state(user, &policies.of(user).await?, now()));
@@ -51,18 +55,18 @@ impl Dialect for Standard {
 
     async fn groups_of(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         guid: ObjectGuid,
         groups: &[DistinguishedName],
-    ) -> Result<Belonging, Fault> {
+    ) -> Result<ScopeMemberships, LdapRequestError> {
         groups::of_user(connection, guid, groups).await
     }
 
     async fn members(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         group: &DistinguishedName,
-    ) -> Result<GroupMembers, Fault> {
+    ) -> Result<GroupMembers, LdapRequestError> {
         groups::members(connection, group).await.map(GroupMembers::Known)
     }
 
@@ -71,18 +75,18 @@ impl Dialect for Standard {
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
         password: &Password,
-    ) -> Result<PasswordCheck, Fault> {
+    ) -> Result<PasswordCheck, LdapRequestError> {
         let user = PolicyUser::read(self.0, &lease.connection, guid, &[]).await?;
         Ok(password::bind(lease, &user, password).await?.0)
     }
 
     async fn reset(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         guid: ObjectGuid,
         new: &Password,
         options: ResetOptions,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), LdapRequestError> {
         let user = PolicyUser::read(self.0, connection, guid, &[]).await?;
         password::reset(self.0, connection, &user, new, options.must_change).await
     }
@@ -93,21 +97,21 @@ impl Dialect for Standard {
         guid: ObjectGuid,
         old: &Password,
         new: &Password,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), LdapRequestError> {
         let user = PolicyUser::read(self.0, &lease.connection, guid, &[]).await?;
         password::change(self.0, lease, &user, old, new).await
     }
 
-    async fn unlock(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
+    async fn unlock(&self, connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
         let user = PolicyUser::read(self.0, connection, guid, &[]).await?;
         match connection.modify(user.entry.dn(), self.0.unlocking(&user.entry), Vec::new()).await {
             // It is not locked, or not any more.
-            Err(Fault::Refused(result)) if result.rc == rights::NO_SUCH_ATTRIBUTE => Ok(()),
+            Err(LdapRequestError::Refused(result)) if result.rc == rights::NO_SUCH_ATTRIBUTE => Ok(()),
             outcome => outcome,
         }
     }
 
-    async fn enable(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
+    async fn enable(&self, connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
         let user = PolicyUser::read(self.0, connection, guid, &[]).await?;
         if !user.state.status.disabled {
             return Ok(());
@@ -115,23 +119,31 @@ impl Dialect for Standard {
         connection.modify(user.entry.dn(), vec![self.0.enabling()], Vec::new()).await?;
         // A role can disable its members, whatever their own entries say.
         if PolicyUser::read(self.0, connection, guid, &[]).await?.state.status.disabled {
-            return Err(Fault::Because(DirectoryReason::AccountDisabled));
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::AccountDisabled));
         }
         Ok(())
     }
 
-    async fn set_must_change(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
+    async fn set_must_change(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<(), LdapRequestError> {
         let user = PolicyUser::read(self.0, connection, guid, &[]).await?;
         if !user.policy.demands_change {
-            return Err(Fault::Because(DirectoryReason::NeverDemanded));
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::NeverDemanded));
         }
         if !user.policy.users_may_change {
-            return Err(Fault::Because(DirectoryReason::CannotChange));
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::CannotChange));
         }
         connection.modify(user.entry.dn(), vec![self.0.demanding()], Vec::new()).await
     }
 
-    async fn may_change(&self, connection: &Connection, guid: ObjectGuid) -> Result<bool, Fault> {
+    async fn may_change(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<bool, LdapRequestError> {
         let user = PolicyUser::read(self.0, connection, guid, &[]).await?;
         Ok(user.policy.users_may_change)
     }
@@ -142,28 +154,32 @@ impl Dialect for Standard {
         guid: ObjectGuid,
         password: Option<&Password>,
         attribute: &str,
-    ) -> Result<bool, Fault> {
+    ) -> Result<bool, LdapRequestError> {
         let Some(password) = password else { return Ok(false) };
         let user = PolicyUser::read(self.0, &lease.connection, guid, &[]).await?;
         // A user who must change the password is refused everything, whatever their rights.
         let (PasswordCheck::Right, Some(own)) = password::bind(lease, &user, password).await? else {
-            return Err(Fault::Because(DirectoryReason::WrongPassword));
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::WrongPassword));
         };
-        Ok(rights::may_write(&own, user.entry.dn(), attribute, rights::ANY_TEXT).await?
+        Ok(rights::may_write(&own, user.entry.dn(), attribute, rights::PROBE_VALUE).await?
             != RightStatus::Missing)
     }
 
-    async fn rules(&self, connection: &Connection, guid: ObjectGuid) -> Result<DomainPasswordRules, Fault> {
+    async fn rules(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<DomainPasswordRules, LdapRequestError> {
         let user = PolicyUser::read(self.0, connection, guid, &[]).await?;
         Ok(user.policy.rules)
     }
 
     async fn owner(
         &self,
-        connection: &Connection,
-        origin: Origin<'_>,
+        connection: &LdapConnection,
+        origin: ResponseOrigin<'_>,
         guid: ObjectGuid,
-    ) -> Result<PasswordOwner, Fault> {
+    ) -> Result<PasswordOwner, LdapRequestError> {
         let PolicyUser { entry, policy, state } =
             PolicyUser::read(self.0, connection, guid, &find::record_attributes(self)).await?;
         Ok(PasswordOwner {
@@ -173,7 +189,11 @@ impl Dialect for Standard {
         })
     }
 
-    async fn ages(&self, connection: &Connection, guid: ObjectGuid) -> Result<DomainPasswordAges, Fault> {
+    async fn ages(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<DomainPasswordAges, LdapRequestError> {
         let user = PolicyUser::read(self.0, connection, guid, &[]).await?;
         Ok(DomainPasswordAges {
             least: user.policy.minimum_age,
@@ -182,30 +202,33 @@ impl Dialect for Standard {
         })
     }
 
-    async fn strictest_lockout(&self, connection: &Connection) -> Result<Option<DomainLockout>, Fault> {
-        Policies::read(self.0, connection).await?.strictest_lockout().await
+    async fn strictest_lockout(
+        &self,
+        connection: &LdapConnection,
+    ) -> Result<Option<DomainLockout>, LdapRequestError> {
+        ServerPolicyCache::read(self.0, connection).await?.strictest_lockout().await
     }
 
     async fn rights(
         &self,
-        connection: &Connection,
-        origin: Origin<'_>,
-        question: &RightsQuestion<'_>,
-    ) -> Result<RightsReport, Fault> {
+        connection: &LdapConnection,
+        origin: ResponseOrigin<'_>,
+        question: &RightsCheckParams<'_>,
+    ) -> Result<RightsReport, LdapRequestError> {
         rights::check(self, self.0, connection, origin, question).await
     }
 }
 
 #[async_trait]
-impl TestAccounts for Standard {
+impl TestAccounts for StandardDialect {
     /// Such a group needs a member, so an empty one holds itself.
     fn group(&self, name: &str, dn: &DistinguishedName, members: &[DistinguishedName]) -> NewAttributes {
         let members = if members.is_empty() { std::slice::from_ref(dn) } else { members };
         [single([("objectClass", "groupOfNames"), ("cn", name)]), member_values(members)].concat()
     }
 
-    async fn describe(&self, connection: &Connection) -> Result<String, Fault> {
-        let root = connection.read("", filter::ANY, &["vendorVersion"]).await?;
+    async fn describe(&self, connection: &LdapConnection) -> Result<String, LdapRequestError> {
+        let root = connection.read("", filter::ANY_OBJECT, &["vendorVersion"]).await?;
         Ok(root
             .as_ref()
             .and_then(|root| root.text("vendorVersion"))
@@ -214,18 +237,20 @@ impl TestAccounts for Standard {
 
     async fn add_user(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         user: &TestUser<'_>,
         common: NewAttributes,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), LdapRequestError> {
         let dn = user.dn.as_str();
         let name = user.account;
         let own = single([("objectClass", "inetOrgPerson"), ("cn", name), ("sn", name), ("uid", name)]);
         connection.add(dn, [common, own].concat()).await?;
         if let Some(new) = user.password {
-            let added =
-                connection.read(dn, filter::ANY, &["objectGUID"]).await?.and_then(|added| added.guid());
-            let guid = added.ok_or(Fault::Because(DirectoryReason::AccessDenied))?;
+            let added = connection
+                .read(dn, filter::ANY_OBJECT, &["objectGUID"])
+                .await?
+                .and_then(|added| added.guid());
+            let guid = added.ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?;
             self.reset(connection, guid, new, ResetOptions { unlock: false, must_change: false }).await?;
         }
         if user.is_disabled {
@@ -234,7 +259,11 @@ impl TestAccounts for Standard {
         Ok(())
     }
 
-    async fn lockout_threshold(&self, connection: &Connection, guid: ObjectGuid) -> Result<u32, Fault> {
+    async fn lockout_threshold(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<u32, LdapRequestError> {
         let user = PolicyUser::read(self.0, connection, guid, &[]).await?;
         Ok(user.policy.lockout.map_or(0, |lockout| lockout.threshold))
     }

@@ -1,21 +1,23 @@
 //! Finds the writable controllers of a domain, reads what their agents report, and asks each of them the questions of
 //! the probe. Nothing is changed in the directory.
 
-use crate::connection::names::Names;
-use crate::connection::schema::Schema;
-use crate::connection::{Connection, Entry, filter, tls};
-use crate::error::{self, Fault};
-use crate::pool::{self, Pool, Prefer, ReadOnly};
+use crate::connection::dns::DnsResolver;
+use crate::connection::schema::LdapSchema;
+use crate::connection::{LdapConnection, LdapEntry, filter, tls};
+use crate::error::{self, LdapRequestError};
+use crate::pool::{self, ControllerPreference, LdapPool, ReadOnlyControllers};
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::directory::Address;
-use passquorum_domain::ports::{DirectoryError, DirectoryReason, Entropy};
-use passquorum_domain::state::controllers::{Answers, ControllerObservation};
+use passquorum_domain::directory::ControllerAddress;
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, Entropy};
+use passquorum_domain::state::controllers::{ControllerObservation, ProbeResults};
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_rules::controller::probe::{self, Question};
-use passquorum_rules::controller::published::Version;
+use passquorum_rules::controller::probe::{self, ProbeKind};
+use passquorum_rules::controller::published::RulesVersion;
 use passquorum_rules::controller::report::{self, AgentReport};
-use passquorum_samr::{Account, ENDPOINT_MAPPER, RpcError, Samr, Validation, find_port};
+use passquorum_samr::{
+    ENDPOINT_MAPPER_PORT, NtlmCredentials, RpcError, SamrClient, ValidationStatus, find_port,
+};
 use rustls::ClientConfig;
 use secrecy::{ExposeSecret as _, SecretString};
 use std::sync::Arc;
@@ -24,31 +26,31 @@ use tokio::net::TcpStream;
 use tokio::time::timeout;
 
 /// How many controllers are asked at a time.
-const AT_A_TIME: usize = 32;
+const MAX_CONCURRENT_PROBES: usize = 32;
 /// The time limit for all questions to one controller, and for reading its report there.
-const LIMIT: Duration = Duration::from_secs(10);
+const PROBE_TIMEOUT: Duration = Duration::from_secs(10);
 
-pub struct Controllers {
-    pool: Arc<Pool>,
-    names: Arc<Names>,
+pub struct LdapsControllers {
+    pool: Arc<LdapPool>,
+    names: Arc<DnsResolver>,
     tls: Arc<ClientConfig>,
     bind_name: String,
     bind_password: SecretString,
 }
 
 /// A controller as its computer account shows it.
-struct Listed {
+struct ControllerAccount {
     host: String,
     report_dn: String,
 }
 
 /// The access account as NTLM names it.
-struct Logon {
+struct NtlmLogonName {
     domain: String,
     user: String,
 }
 
-impl Controllers {
+impl LdapsControllers {
     /// Sends nothing yet.
     ///
     /// # Errors
@@ -56,21 +58,21 @@ impl Controllers {
     pub fn open(
         connection: ConnectionId,
         settings: &LdapsSettings,
-        names: Arc<Names>,
+        names: Arc<DnsResolver>,
         bind_password: SecretString,
     ) -> Result<Self, DirectoryError> {
         let servers = pool::servers(connection, settings)?;
         let pool = pool::open(
             connection,
             settings,
-            &Schema::ACTIVE_DIRECTORY,
+            &LdapSchema::ACTIVE_DIRECTORY,
             servers,
-            ReadOnly::PassedOver,
+            ReadOnlyControllers::Skip,
             Arc::clone(&names),
             bind_password.clone(),
         )?;
         let untrusted =
-            |_| error::because("the domain connection", "open", DirectoryReason::UntrustedCertificate);
+            |_| error::because("the domain connection", "open", DirectoryErrorKind::UntrustedCertificate);
         let tls = tls::client_config(&settings.authorities).map_err(untrusted)?;
         Ok(Self { pool, names, tls, bind_name: settings.bind_name.clone(), bind_password })
     }
@@ -81,49 +83,54 @@ impl Controllers {
     /// The controllers cannot be listed.
     pub async fn sightings(
         &self,
-        asked: Option<&Version>,
+        asked: Option<&RulesVersion>,
         entropy: &dyn Entropy,
     ) -> Result<Vec<ControllerObservation>, DirectoryError> {
         // One bind first: with an outdated password, a logon at every controller would lock the access account.
         self.pool.check("list the controllers").await?;
-        let list = self.pool.run("list the controllers", Prefer::First, |lease| async move {
+        let list = self.pool.run("list the controllers", ControllerPreference::First, |lease| async move {
             Ok((listed(&lease.connection).await?, self.logon(&lease.connection).await?))
         });
         let (listed, logon) = list.await?;
         let logon = &logon;
-        let sight = |listed: Listed| async move {
+        let sight = |listed: ControllerAccount| async move {
             let answers = async { Some(self.answers(&listed.host, logon, asked?, entropy).await) };
             let (report, answers) = tokio::join!(self.report(&listed), answers);
             ControllerObservation { name: listed.host, report, answers }
         };
-        Ok(stream::iter(listed).map(sight).buffered(AT_A_TIME).collect().await)
+        Ok(stream::iter(listed).map(sight).buffered(MAX_CONCURRENT_PROBES).collect().await)
     }
 
-    async fn logon(&self, connection: &Connection) -> Result<Logon, Fault> {
+    async fn logon(&self, connection: &LdapConnection) -> Result<NtlmLogonName, LdapRequestError> {
         if !self.bind_name.contains('=') {
             let (domain, user) = self.bind_name.split_once('\\').unwrap_or(("", &self.bind_name));
-            return Ok(Logon { domain: domain.to_owned(), user: user.to_owned() });
+            return Ok(NtlmLogonName { domain: domain.to_owned(), user: user.to_owned() });
         }
-        let account = connection.read(&self.bind_name, filter::ANY, &["sAMAccountName"]).await?;
+        let account = connection.read(&self.bind_name, filter::ANY_OBJECT, &["sAMAccountName"]).await?;
         let user = account.as_ref().and_then(|account| account.text("sAMAccountName"));
         let domain = passquorum_domain::directory::DistinguishedName::parse(&self.bind_name).ok();
         let domain = domain.and_then(|name| name.dns_domain()).unwrap_or_default();
-        Ok(Logon { domain, user: user.ok_or(Fault::Because(DirectoryReason::AccessDenied))?.to_owned() })
+        Ok(NtlmLogonName {
+            domain,
+            user: user.ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?.to_owned(),
+        })
     }
 
     /// Reads the report on the controller itself, where it is newest. Otherwise reads the copy on another controller.
-    async fn report(&self, listed: &Listed) -> Option<AgentReport> {
+    async fn report(&self, listed: &ControllerAccount) -> Option<AgentReport> {
         let there = async {
-            let address = Address::parse(&format!("ldaps://{}", listed.host)).ok()?;
+            let address = ControllerAddress::parse(&format!("ldaps://{}", listed.host)).ok()?;
             let password = self.bind_password.expose_secret();
             let connection =
-                Connection::open(&address, &self.names, &self.tls, &self.bind_name, password).await.ok()?;
+                LdapConnection::open(&address, &self.names, &self.tls, &self.bind_name, password)
+                    .await
+                    .ok()?;
             report_on(&connection, listed).await.ok()
         };
-        if let Ok(Some(report)) = timeout(LIMIT, there).await {
+        if let Ok(Some(report)) = timeout(PROBE_TIMEOUT, there).await {
             return report;
         }
-        let copy = self.pool.run("read an agent's report", Prefer::First, |lease| async move {
+        let copy = self.pool.run("read an agent's report", ControllerPreference::First, |lease| async move {
             report_on(&lease.connection, listed).await
         });
         copy.await.ok()?
@@ -132,32 +139,32 @@ impl Controllers {
     async fn answers(
         &self,
         host: &str,
-        logon: &Logon,
-        version: &Version,
+        logon: &NtlmLogonName,
+        version: &RulesVersion,
         entropy: &dyn Entropy,
-    ) -> Result<Answers, String> {
+    ) -> Result<ProbeResults, String> {
         let mut random = [0; 24];
         entropy.fill(&mut random);
         let ask = async {
-            let port = find_port(self.connect(host, ENDPOINT_MAPPER).await?).await?;
-            let account = Account {
+            let port = find_port(self.connect(host, ENDPOINT_MAPPER_PORT).await?).await?;
+            let account = NtlmCredentials {
                 domain: &logon.domain,
                 user: &logon.user,
                 password: self.bind_password.expose_secret(),
             };
-            let mut samr = Samr::bind(self.connect(host, port).await?, host, account, random).await?;
+            let mut samr = SamrClient::bind(self.connect(host, port).await?, host, account, random).await?;
             let mut validations = Vec::new();
             for question in [
-                Question::Acceptable,
-                Question::Unacceptable,
-                Question::HasVersion(version.clone()),
-                Question::AgentRuns,
+                ProbeKind::Acceptable,
+                ProbeKind::Unacceptable,
+                ProbeKind::HasVersion(version.clone()),
+                ProbeKind::AgentRuns,
             ] {
-                validations.push(samr.validate(probe::ACCOUNT, &question.password()).await?);
+                validations.push(samr.validate(probe::PROBE_ACCOUNT, &question.password()).await?);
             }
             Ok::<_, RpcError>(validations)
         };
-        let why = match timeout(LIMIT, ask).await {
+        let why = match timeout(PROBE_TIMEOUT, ask).await {
             Ok(Ok(validations)) => match answers_in(&validations) {
                 Some(answers) => return Ok(answers),
                 None => "the domain's own rules refuse the passwords that the leader asks about".to_owned(),
@@ -170,32 +177,33 @@ impl Controllers {
     }
 
     async fn connect(&self, host: &str, port: u16) -> std::io::Result<TcpStream> {
-        let address = Address::parse(&format!("ldaps://{host}:{port}")).map_err(std::io::Error::other)?;
+        let address =
+            ControllerAddress::parse(&format!("ldaps://{host}:{port}")).map_err(std::io::Error::other)?;
         self.names.connect(&address).await
     }
 }
 
 /// `None` if a rule of the domain, and no filter, has decided.
-fn answers_in(validations: &[Validation]) -> Option<Answers> {
-    let is_accepted = |validation: &Validation| match validation {
-        Validation::Accepted => Some(true),
+fn answers_in(validations: &[ValidationStatus]) -> Option<ProbeResults> {
+    let is_accepted = |validation: &ValidationStatus| match validation {
+        ValidationStatus::Accepted => Some(true),
         // Samba reports the refusal of its check as a lack of complexity.
-        Validation::NotComplex | Validation::FilterRefused => Some(false),
-        Validation::Other(_) => None,
+        ValidationStatus::NotComplex | ValidationStatus::FilterRefused => Some(false),
+        ValidationStatus::Other(_) => None,
     };
     let accepted: Vec<_> = validations.iter().map(is_accepted).collect::<Option<_>>()?;
     let [acceptable, unacceptable, has_version, agent_runs] = accepted.try_into().ok()?;
-    Some(Answers { acceptable, unacceptable, has_version, agent_runs })
+    Some(ProbeResults { acceptable, unacceptable, has_version, agent_runs })
 }
 
-async fn listed(connection: &Connection) -> Result<Vec<Listed>, Fault> {
+async fn listed(connection: &LdapConnection) -> Result<Vec<ControllerAccount>, LdapRequestError> {
     let attributes = ["dNSHostName"];
     let accounts =
         connection.search_all(connection.domain(), filter::WRITABLE_CONTROLLER, &attributes).await?;
-    let one = |account: &Entry| {
-        Some(Listed {
+    let one = |account: &LdapEntry| {
+        Some(ControllerAccount {
             host: account.text("dNSHostName")?.to_lowercase(),
-            report_dn: format!("{},{}", report::RDN, account.dn()),
+            report_dn: format!("{},{}", report::REPORT_RDN, account.dn()),
         })
     };
     let mut listed: Vec<_> = accounts.iter().filter_map(one).collect();
@@ -203,7 +211,10 @@ async fn listed(connection: &Connection) -> Result<Vec<Listed>, Fault> {
     Ok(listed)
 }
 
-async fn report_on(connection: &Connection, listed: &Listed) -> Result<Option<AgentReport>, Fault> {
-    let entry = connection.read(&listed.report_dn, filter::ANY, &[report::ATTRIBUTE]).await?;
-    Ok(entry.and_then(|entry| serde_json::from_str(entry.text(report::ATTRIBUTE)?).ok()))
+async fn report_on(
+    connection: &LdapConnection,
+    listed: &ControllerAccount,
+) -> Result<Option<AgentReport>, LdapRequestError> {
+    let entry = connection.read(&listed.report_dn, filter::ANY_OBJECT, &[report::REPORT_ATTRIBUTE]).await?;
+    Ok(entry.and_then(|entry| serde_json::from_str(entry.text(report::REPORT_ATTRIBUTE)?).ok()))
 }

@@ -3,10 +3,10 @@
 
 use super::*;
 use crate::connection::tls;
-use crate::pool::Account;
+use crate::pool::BindAccount;
 use fake_controller::{Act, Asked, FakeController, MODIFY, SEARCH, entry, honest, result};
 use passquorum_domain::directory::ObjectGuid;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::types::blob::Blob;
 use std::sync::Mutex;
 use std::time::Duration;
@@ -70,23 +70,29 @@ fn fetches(asked: &Asked) -> Act {
     Act::Send(result(asked.id, 0x67, 0, None))
 }
 
-fn directory(source: &FakeController, targets: &[&FakeController]) -> Ldaps {
+fn directory(source: &FakeController, targets: &[&FakeController]) -> LdapsDirectory {
     let all = std::iter::once(&source).chain(targets);
     let tls = tls::client_config(&all.map(|controller| controller.authority()).collect::<String>()).unwrap();
     let pool = |controllers: &[&FakeController], read_only| {
-        let servers = controllers.iter().map(|controller| Server::parse(&controller.url()).unwrap());
-        let account = Account {
+        let servers = controllers.iter().map(|controller| ServerEntry::parse(&controller.url()).unwrap());
+        let account = BindAccount {
             name: "svc".to_owned(),
             password: "Svc-Passw0rd-1".into(),
             users: (
-                &crate::connection::schema::Schema::ACTIVE_DIRECTORY,
+                &crate::connection::schema::LdapSchema::ACTIVE_DIRECTORY,
                 "DC=corp,DC=example,DC=test".to_owned().try_into().unwrap(),
             ),
         };
-        Pool::new(servers.collect(), read_only, Arc::new(Names::of_host()), Arc::clone(&tls), account)
+        LdapPool::new(
+            servers.collect(),
+            read_only,
+            Arc::new(DnsResolver::of_host()),
+            Arc::clone(&tls),
+            account,
+        )
     };
-    let own = pool(&[source], ReadOnly::PassedOver);
-    Ldaps {
+    let own = pool(&[source], ReadOnlyControllers::Skip);
+    LdapsDirectory {
         dialect: kinds::of(Default::default()),
         connection: CONNECTION,
         base: DistinguishedName::parse("DC=corp,DC=example,DC=test").unwrap(),
@@ -94,7 +100,7 @@ fn directory(source: &FakeController, targets: &[&FakeController]) -> Ldaps {
         pool: Arc::clone(&own),
         protected: Vec::new(),
         push_sites: Vec::new(),
-        pushes: Some(Pushes::new(own, pool(targets, ReadOnly::Taken))),
+        pushes: Some(ChangePusher::new(own, pool(targets, ReadOnlyControllers::Include))),
     }
 }
 
@@ -112,7 +118,7 @@ async fn until(what: &str, holds: impl Fn() -> bool) {
     timeout(LIMIT, look).await.unwrap_or_else(|_| panic!("{what}: not within {LIMIT:?}"));
 }
 
-fn outcome_at(directory: &Ldaps, target: &FakeController) -> Option<Result<(), DirectoryReason>> {
+fn outcome_at(directory: &LdapsDirectory, target: &FakeController) -> Option<Result<(), DirectoryErrorKind>> {
     let last = directory.pushes().unwrap().last;
     let (_, outcome) = last.into_iter().find(|(dc, _)| *dc == target.dc())?;
     Some(outcome.map_err(|error| error.reason))
@@ -177,9 +183,10 @@ async fn a_controller_that_refuses_and_one_that_never_answers_do_not_delay_the_u
     directory.unlock(&alice(&source)).await.unwrap();
     assert!(begun.elapsed() < Duration::from_secs(1), "the user waited {:?}", begun.elapsed());
     until("one has it", || outcome_at(&directory, &serves) == Some(Ok(()))).await;
-    until("one refuses", || outcome_at(&directory, &refuses) == Some(Err(DirectoryReason::AccessDenied)))
+    until("one refuses", || outcome_at(&directory, &refuses) == Some(Err(DirectoryErrorKind::AccessDenied)))
         .await;
-    until("one is given up", || outcome_at(&directory, &hangs) == Some(Err(DirectoryReason::NoAnswer))).await;
+    until("one is given up", || outcome_at(&directory, &hangs) == Some(Err(DirectoryErrorKind::NoResponse)))
+        .await;
     assert_eq!(requests.lock().unwrap().len(), 1, "a push that may have happened is not repeated");
     assert!(begun.elapsed() < Duration::from_secs(21), "{:?}", begun.elapsed());
 }
@@ -191,7 +198,8 @@ async fn a_controller_that_gave_no_answer_gets_no_push_for_half_a_minute() {
     let (serves, served) = controller("DC3", "", fetches).await;
     let directory = directory(&source, &[&hangs, &serves]);
     directory.unlock(&alice(&source)).await.unwrap();
-    until("one is given up", || outcome_at(&directory, &hangs) == Some(Err(DirectoryReason::NoAnswer))).await;
+    until("one is given up", || outcome_at(&directory, &hangs) == Some(Err(DirectoryErrorKind::NoResponse)))
+        .await;
     let given_up = Instant::now();
     directory.unlock(&alice(&source)).await.unwrap();
     until("the writable controller has both", || served.lock().unwrap().len() == 2).await;

@@ -2,55 +2,55 @@
 //!
 //! An object is deleted only if it lies directly in the test's OU, and has both the name's prefix and the description as its mark.
 
-use crate::conformance::{Fixture, KnownUser, PasswordSource, Violation, described};
-use crate::connection::{Connection, filter};
-use crate::error::Fault;
-use crate::pool::{Pool, Prefer};
-use crate::users::dialect::{Dialect, Origin, TestUser, single};
+use crate::conformance::{ConformanceError, DirectoryFixture, FixtureUser, PasswordSource, described};
+use crate::connection::{LdapConnection, filter};
+use crate::error::LdapRequestError;
+use crate::pool::{ControllerPreference, LdapPool};
+use crate::users::dialect::{LdapDialect, ResponseOrigin, TestUser, single};
 use crate::users::find;
 use ldap3::Scope;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{DistinguishedName, DomainPasswordRules};
-use passquorum_domain::ports::{DirectoryError, DirectoryReason, SelfTestRequest};
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, SelfTestRequest};
 use passquorum_domain::types::ids::ConnectionId;
 use std::sync::Arc;
 
-const PREFIX: &str = "pqtest-";
-const MARK: &str = "Created by passquorum directory selftest, which also deletes it.";
+const NAME_PREFIX: &str = "pqtest-";
+const MARKER_DESCRIPTION: &str = "Created by passquorum directory selftest, which also deletes it.";
 /// No email is delivered there (RFC 2606).
-const MAIL_DOMAIN: &str = "selftest.invalid";
-const CREATED: &str = super::SET_UP.expected;
+const EMAIL_DOMAIN: &str = "selftest.invalid";
+const SETUP_RULE: &str = super::SETUP_CHECK.expected;
 
 pub(super) struct TestObjects<'a> {
     /// Bound as the account that creates them.
-    pub(super) pool: Arc<Pool>,
+    pub(super) pool: Arc<LdapPool>,
     pub(super) ou: &'a DistinguishedName,
     /// Bound as the access account. Outside Windows only that one may be able to read the server's policy.
-    pub(super) own: Arc<Pool>,
-    pub(super) dialect: &'static dyn Dialect,
+    pub(super) own: Arc<LdapPool>,
+    pub(super) dialect: &'static dyn LdapDialect,
     pub(super) connection: ConnectionId,
 }
 
 /// The usual texts speak of the access account.
-pub(super) fn failure(rule: &'static str, error: &DirectoryError) -> Violation {
+pub(super) fn failure(rule: &'static str, error: &DirectoryError) -> ConformanceError {
     let advice = match error.reason {
-        DirectoryReason::BindRefused => {
+        DirectoryErrorKind::BindRefused => {
             "the controller refuses the account that creates the users; check its name and password"
         }
-        DirectoryReason::AccessDenied => {
+        DirectoryErrorKind::AccessDenied => {
             "the account may not create and delete users and groups in the OU; delegate that"
         }
-        DirectoryReason::NotFound => "the OU does not exist, or the account may not read it",
-        DirectoryReason::PasswordPolicy | DirectoryReason::PasswordRule(_) => {
+        DirectoryErrorKind::NotFound => "the OU does not exist, or the account may not read it",
+        DirectoryErrorKind::PasswordPolicy | DirectoryErrorKind::PasswordRule(_) => {
             "the domain refuses random passwords of the test; exempt the OU from its password filter"
         }
-        _ => return Violation { rule, seen: described(error) },
+        _ => return ConformanceError { rule, seen: described(error) },
     };
-    Violation { rule, seen: advice.to_owned() }
+    ConformanceError { rule, seen: advice.to_owned() }
 }
 
 /// What the users of one run share.
-struct Batch {
+struct TestUserBatch {
     /// The prefix with a random part, so that no name is that of another object.
     name: String,
     domain: String,
@@ -58,20 +58,20 @@ struct Batch {
     passwords: PasswordSource,
 }
 
-impl Batch {
+impl TestUserBatch {
     fn account(&self, role: &str) -> String {
         format!("{}-{role}", self.name)
     }
 
     fn mail(&self, role: &str) -> String {
-        format!("{}@{MAIL_DOMAIN}", self.account(role))
+        format!("{}@{EMAIL_DOMAIN}", self.account(role))
     }
 
-    fn user(&self, role: &str) -> Result<KnownUser, Violation> {
+    fn user(&self, role: &str) -> Result<FixtureUser, ConformanceError> {
         let account = self.account(role);
         let upn = format!("{account}@{}", self.domain);
         let mail = self.mail(role);
-        Ok(KnownUser { account, upn, mail, password: self.passwords.good()? })
+        Ok(FixtureUser { account, upn, mail, password: self.passwords.good()? })
     }
 }
 
@@ -79,29 +79,29 @@ impl TestObjects<'_> {
     async fn run<T, Fut>(
         &self,
         operation: &'static str,
-        request: impl Fn(Connection) -> Fut,
+        request: impl Fn(LdapConnection) -> Fut,
     ) -> Result<T, DirectoryError>
     where
-        Fut: Future<Output = Result<T, Fault>>,
+        Fut: Future<Output = Result<T, LdapRequestError>>,
     {
-        self.pool.run(operation, Prefer::First, |lease| request(lease.connection)).await
+        self.pool.run(operation, ControllerPreference::First, |lease| request(lease.connection)).await
     }
 
     async fn step<T, Fut>(
         &self,
         operation: &'static str,
-        request: impl Fn(Connection) -> Fut,
-    ) -> Result<T, Violation>
+        request: impl Fn(LdapConnection) -> Fut,
+    ) -> Result<T, ConformanceError>
     where
-        Fut: Future<Output = Result<T, Fault>>,
+        Fut: Future<Output = Result<T, LdapRequestError>>,
     {
-        self.run(operation, request).await.map_err(|error| failure(CREATED, &error))
+        self.run(operation, request).await.map_err(|error| failure(SETUP_RULE, &error))
     }
 
     /// Also those of earlier runs. Returns how many it has deleted. One that is refused does not keep the others.
     pub(super) async fn remove_all(&self) -> Result<usize, DirectoryError> {
-        let marked = &filter::described_as(self.dialect.schema(), MARK, PREFIX);
-        let list = |connection: Connection| async move {
+        let marked = &filter::described_as(self.dialect.schema(), MARKER_DESCRIPTION, NAME_PREFIX);
+        let list = |connection: LdapConnection| async move {
             connection.search(self.ou.as_str(), Scope::OneLevel, marked, &["objectGUID"], 1000).await
         };
         let found = self.run("list the test's objects", list).await?;
@@ -112,7 +112,7 @@ impl TestObjects<'_> {
                 .await;
             // Replication may have been faster.
             outcome = outcome.and(deleted.or_else(|error| {
-                if error.reason == DirectoryReason::NotFound { Ok(()) } else { Err(error) }
+                if error.reason == DirectoryErrorKind::NotFound { Ok(()) } else { Err(error) }
             }));
         }
         outcome.map(|()| found.len())
@@ -122,7 +122,7 @@ impl TestObjects<'_> {
     pub(super) async fn create(
         &self,
         request: &SelfTestRequest<'_>,
-    ) -> Result<(Fixture, PasswordSource, String), Violation> {
+    ) -> Result<(DirectoryFixture, PasswordSource, String), ConformanceError> {
         let dialect = self.dialect;
         let kind = self
             .step("read the root entry", |connection| async move { dialect.describe(&connection).await })
@@ -131,24 +131,24 @@ impl TestObjects<'_> {
         let mut name = [0; 4];
         request.entropy.fill(&mut seed);
         request.entropy.fill(&mut name);
-        let mut batch = Batch {
-            name: format!("{PREFIX}{:08x}", u32::from_le_bytes(name)),
+        let mut batch = TestUserBatch {
+            name: format!("{NAME_PREFIX}{:08x}", u32::from_le_bytes(name)),
             domain: self.ou.dns_domain().unwrap_or_default(),
 
             passwords: PasswordSource::new(seed),
         };
         // A PSO may apply to all users, so only a user shows the rules. This one is disabled, and needs no password.
         let sharing = batch.mail("both");
-        let first = self.add_user(&KnownUser { mail: sharing.clone(), ..batch.user("one")? }, None).await?;
+        let first = self.add_user(&FixtureUser { mail: sharing.clone(), ..batch.user("one")? }, None).await?;
         let (rules, lockout_threshold, primary_group) = {
             let reader = if dialect.schema().is_of_microsoft() { &self.pool } else { &self.own };
-            let read = reader.run("read the password rules", Prefer::First, |lease| {
+            let read = reader.run("read the password rules", ControllerPreference::First, |lease| {
                 self.rules_of(lease.connection, &first)
             });
-            read.await.map_err(|error| Violation { rule: CREATED, seen: described(&error) })?
+            read.await.map_err(|error| ConformanceError { rule: SETUP_RULE, seen: described(&error) })?
         };
         batch.passwords.require(rules.min_length);
-        self.add_user(&KnownUser { mail: sharing.clone(), ..batch.user("two")? }, None).await?;
+        self.add_user(&FixtureUser { mail: sharing.clone(), ..batch.user("two")? }, None).await?;
 
         let [ordinary, changing, lockable, strict, nested, disabled, protected] =
             ["main", "chng", "lock", "upn", "nest", "off", "deny"].map(|role| batch.user(role));
@@ -158,8 +158,8 @@ impl TestObjects<'_> {
         let strict = strict?;
         let nested = nested?;
         let disabled = disabled?;
-        let strict = KnownUser { upn: strict.mail.clone(), ..strict };
-        let protected = KnownUser { mail: strict.upn.clone(), ..protected? };
+        let strict = FixtureUser { upn: strict.mail.clone(), ..strict };
+        let protected = FixtureUser { mail: strict.upn.clone(), ..protected? };
         for user in [&ordinary, &changing, &lockable, &strict, &nested, &protected] {
             self.add_user(user, Some((&user.password, false))).await?;
         }
@@ -175,7 +175,7 @@ impl TestObjects<'_> {
         let outer_group = self
             .add_group(&batch.account("out"), &[self.dn(&ordinary.account)?, inner_group.clone()])
             .await?;
-        let fixture = Fixture {
+        let fixture = DirectoryFixture {
             other_group: self.add_group(&batch.account("else"), &[]).await?,
             protected: is_protected.then_some(protected),
             shared_mail: sharing,
@@ -203,9 +203,9 @@ impl TestObjects<'_> {
     /// that creates an object, so no object is ever without it.
     async fn add_user(
         &self,
-        known: &KnownUser,
+        known: &FixtureUser,
         logon: Option<(&Password, bool)>,
-    ) -> Result<DistinguishedName, Violation> {
+    ) -> Result<DistinguishedName, ConformanceError> {
         let dn = self.dn(&known.account)?;
         let user = &TestUser {
             dn: &dn,
@@ -214,7 +214,7 @@ impl TestObjects<'_> {
             password: logon.map(|(password, _)| password),
             is_disabled: logon.is_none_or(|(_, is_disabled)| is_disabled),
         };
-        let common = || single([("description", MARK), ("mail", &known.mail)]);
+        let common = || single([("description", MARKER_DESCRIPTION), ("mail", &known.mail)]);
         self.step("create an object", |connection| async move {
             self.dialect.add_user(&connection, user, common()).await
         })
@@ -226,10 +226,11 @@ impl TestObjects<'_> {
         &self,
         name: &str,
         members: &[DistinguishedName],
-    ) -> Result<DistinguishedName, Violation> {
+    ) -> Result<DistinguishedName, ConformanceError> {
         let dn = self.dn(name)?;
         let place = dn.as_str();
-        let attributes = &[self.dialect.group(name, &dn, members), single([("description", MARK)])].concat();
+        let attributes =
+            &[self.dialect.group(name, &dn, members), single([("description", MARKER_DESCRIPTION)])].concat();
         self.step(
             "create an object",
             |connection| async move { connection.add(place, attributes.clone()).await },
@@ -241,18 +242,18 @@ impl TestObjects<'_> {
     /// A user's password rules, lockout threshold and primary group.
     async fn rules_of(
         &self,
-        connection: Connection,
+        connection: LdapConnection,
         user: &DistinguishedName,
-    ) -> Result<(DomainPasswordRules, u32, Option<DistinguishedName>), Fault> {
+    ) -> Result<(DomainPasswordRules, u32, Option<DistinguishedName>), LdapRequestError> {
         let dialect = self.dialect;
-        let origin = Origin { connection: self.connection, dc: "" };
+        let origin = ResponseOrigin { connection: self.connection, dc: "" };
         let entry =
             connection.read(user.as_str(), dialect.schema().users, &find::record_attributes(dialect)).await?;
         let user = find::record(
             dialect,
             &connection,
             origin,
-            &entry.ok_or(Fault::Because(DirectoryReason::NotFound))?,
+            &entry.ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?,
         )
         .await?;
         Ok((
@@ -262,8 +263,8 @@ impl TestObjects<'_> {
         ))
     }
 
-    fn dn(&self, name: &str) -> Result<DistinguishedName, Violation> {
+    fn dn(&self, name: &str) -> Result<DistinguishedName, ConformanceError> {
         DistinguishedName::parse(&format!("CN={name},{}", self.ou.as_str()))
-            .map_err(|error| Violation { rule: CREATED, seen: error.to_string() })
+            .map_err(|error| ConformanceError { rule: SETUP_RULE, seen: error.to_string() })
     }
 }

@@ -1,19 +1,19 @@
 //! What differs between the kinds of server. Each file of `kinds` implements it.
 
 use super::profile::ProfileAttributes;
-use crate::connection::schema::Schema;
-use crate::connection::{Connection, Entry};
-use crate::error::Fault;
+use crate::connection::schema::LdapSchema;
+use crate::connection::{LdapConnection, LdapEntry};
+use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     AccountStatus, AccountUse, AdSite, DistinguishedName, DomainLockout, DomainPasswordAges,
-    DomainPasswordRules, NormalName, ObjectGuid, UserRecord,
+    DomainPasswordRules, NormalizedDn, ObjectGuid, UserRecord,
 };
-use passquorum_domain::policy::scope::Belonging;
+use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::{
-    DirectoryReason, PasswordCheck, PasswordOwner, ResetOptions, RightsAsked, RightsReport,
+    DirectoryErrorKind, PasswordCheck, PasswordOwner, ResetOptions, RightsQuery, RightsReport,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
@@ -21,7 +21,7 @@ use std::collections::BTreeSet;
 
 /// The domain connection and the controller that an answer comes from.
 #[derive(Clone, Copy)]
-pub(crate) struct Origin<'a> {
+pub(crate) struct ResponseOrigin<'a> {
     pub(crate) connection: ConnectionId,
     pub(crate) dc: &'a str,
 }
@@ -51,7 +51,7 @@ pub(crate) enum GroupMembers {
 
 #[derive(Default)]
 pub(crate) struct KnownMembers {
-    pub(crate) names: BTreeSet<NormalName>,
+    pub(crate) names: BTreeSet<NormalizedDn>,
     /// Account names in small letters.
     pub(crate) accounts: BTreeSet<String>,
     /// The values of `gidNumber` that make one of the groups a user's primary group.
@@ -59,54 +59,58 @@ pub(crate) struct KnownMembers {
 }
 
 /// The account and the objects whose rights to check.
-pub(crate) struct RightsQuestion<'a> {
+pub(crate) struct RightsCheckParams<'a> {
     pub(crate) account: &'a str,
     pub(crate) is_global_catalog: bool,
     pub(crate) base: &'a DistinguishedName,
     pub(crate) profiles: &'a ProfileAttributes,
     /// The AD sites to which changes are pushed.
     pub(crate) push_sites: &'a [AdSite],
-    pub(crate) asked: &'a RightsAsked,
+    pub(crate) asked: &'a RightsQuery,
 }
 
 /// The methods are those of the `Directory` port, on one connection.
 #[async_trait]
-pub(crate) trait Dialect: TestAccounts + Send + Sync {
-    fn schema(&self) -> &'static Schema;
+pub(crate) trait LdapDialect: TestAccounts + Send + Sync {
+    fn schema(&self) -> &'static LdapSchema;
 
     /// The attributes that [`Self::states`] needs.
     fn state_attributes(&self, part: StatePart) -> &'static [&'static str];
 
     /// One for each user, in their order.
-    async fn states(&self, connection: &Connection, users: &[Entry]) -> Result<Vec<AccountState>, Fault>;
+    async fn states(
+        &self,
+        connection: &LdapConnection,
+        users: &[LdapEntry],
+    ) -> Result<Vec<AccountState>, LdapRequestError>;
 
     async fn groups_of(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         guid: ObjectGuid,
         groups: &[DistinguishedName],
-    ) -> Result<Belonging, Fault>;
+    ) -> Result<ScopeMemberships, LdapRequestError>;
 
     async fn members(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         group: &DistinguishedName,
-    ) -> Result<GroupMembers, Fault>;
+    ) -> Result<GroupMembers, LdapRequestError>;
 
     async fn check_password(
         &self,
         lease: &ControllerLease<'_>,
         guid: ObjectGuid,
         password: &Password,
-    ) -> Result<PasswordCheck, Fault>;
+    ) -> Result<PasswordCheck, LdapRequestError>;
 
     async fn reset(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         guid: ObjectGuid,
         new: &Password,
         options: ResetOptions,
-    ) -> Result<(), Fault>;
+    ) -> Result<(), LdapRequestError>;
 
     async fn change(
         &self,
@@ -114,15 +118,23 @@ pub(crate) trait Dialect: TestAccounts + Send + Sync {
         guid: ObjectGuid,
         old: &Password,
         new: &Password,
-    ) -> Result<(), Fault>;
+    ) -> Result<(), LdapRequestError>;
 
-    async fn unlock(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault>;
+    async fn unlock(&self, connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError>;
 
-    async fn enable(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault>;
+    async fn enable(&self, connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError>;
 
-    async fn set_must_change(&self, connection: &Connection, guid: ObjectGuid) -> Result<(), Fault>;
+    async fn set_must_change(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<(), LdapRequestError>;
 
-    async fn may_change(&self, connection: &Connection, guid: ObjectGuid) -> Result<bool, Fault>;
+    async fn may_change(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<bool, LdapRequestError>;
 
     async fn may_write_own(
         &self,
@@ -130,32 +142,43 @@ pub(crate) trait Dialect: TestAccounts + Send + Sync {
         guid: ObjectGuid,
         password: Option<&Password>,
         attribute: &str,
-    ) -> Result<bool, Fault>;
+    ) -> Result<bool, LdapRequestError>;
 
-    async fn rules(&self, connection: &Connection, guid: ObjectGuid) -> Result<DomainPasswordRules, Fault>;
+    async fn rules(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<DomainPasswordRules, LdapRequestError>;
 
     async fn owner(
         &self,
-        connection: &Connection,
-        origin: Origin<'_>,
+        connection: &LdapConnection,
+        origin: ResponseOrigin<'_>,
         guid: ObjectGuid,
-    ) -> Result<PasswordOwner, Fault>;
+    ) -> Result<PasswordOwner, LdapRequestError>;
 
-    async fn ages(&self, connection: &Connection, guid: ObjectGuid) -> Result<DomainPasswordAges, Fault>;
+    async fn ages(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<DomainPasswordAges, LdapRequestError>;
 
-    async fn strictest_lockout(&self, connection: &Connection) -> Result<Option<DomainLockout>, Fault>;
+    async fn strictest_lockout(
+        &self,
+        connection: &LdapConnection,
+    ) -> Result<Option<DomainLockout>, LdapRequestError>;
 
     /// Only Active Directory shows for certain that an account has never logged on.
-    async fn account_use(&self, _: &Connection, _: ObjectGuid) -> Result<AccountUse, Fault> {
+    async fn account_use(&self, _: &LdapConnection, _: ObjectGuid) -> Result<AccountUse, LdapRequestError> {
         Ok(AccountUse { created: None, has_logged_on: true })
     }
 
     async fn rights(
         &self,
-        connection: &Connection,
-        origin: Origin<'_>,
-        question: &RightsQuestion<'_>,
-    ) -> Result<RightsReport, Fault>;
+        connection: &LdapConnection,
+        origin: ResponseOrigin<'_>,
+        question: &RightsCheckParams<'_>,
+    ) -> Result<RightsReport, LdapRequestError>;
 }
 
 /// The attributes of an object that is to be created.
@@ -175,33 +198,37 @@ pub(crate) struct TestUser<'a> {
 #[async_trait]
 pub(crate) trait TestAccounts {
     /// The server's product and version, for a bug report.
-    async fn describe(&self, connection: &Connection) -> Result<String, Fault>;
+    async fn describe(&self, connection: &LdapConnection) -> Result<String, LdapRequestError>;
 
     /// `common` has the attributes that every kind gets.
     async fn add_user(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         user: &TestUser<'_>,
         common: NewAttributes,
-    ) -> Result<(), Fault>;
+    ) -> Result<(), LdapRequestError>;
 
     /// The attributes of a group, apart from its description.
     fn group(&self, name: &str, dn: &DistinguishedName, members: &[DistinguishedName]) -> NewAttributes;
 
     /// How many wrong passwords lock this user; 0 if none do, or if the server does not say.
-    async fn lockout_threshold(&self, connection: &Connection, guid: ObjectGuid) -> Result<u32, Fault>;
+    async fn lockout_threshold(
+        &self,
+        connection: &LdapConnection,
+        guid: ObjectGuid,
+    ) -> Result<u32, LdapRequestError>;
 
     async fn primary_group(
         &self,
-        _: &Connection,
+        _: &LdapConnection,
         _: &UserRecord,
-    ) -> Result<Option<DistinguishedName>, Fault> {
+    ) -> Result<Option<DistinguishedName>, LdapRequestError> {
         Ok(None)
     }
 
     /// Keeps everybody from changing the user.
-    async fn protect(&self, _: &Connection, _: &DistinguishedName) -> Result<(), Fault> {
-        Err(Fault::Because(DirectoryReason::Refused))
+    async fn protect(&self, _: &LdapConnection, _: &DistinguishedName) -> Result<(), LdapRequestError> {
+        Err(LdapRequestError::Reason(DirectoryErrorKind::Refused))
     }
 }
 

@@ -1,21 +1,21 @@
 //! Reaches a user by `objectGUID`, or by what the server has instead.
 
-use crate::connection::{Connection, Entry, REFERRAL, dn_of, filter};
-use crate::error::Fault;
+use crate::connection::{LdapConnection, LdapEntry, REFERRAL, dn_of, filter};
+use crate::error::LdapRequestError;
 use ldap3::Scope;
 use passquorum_domain::directory::ObjectGuid;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::ports::DirectoryErrorKind;
 
 pub(crate) async fn read(
-    connection: &Connection,
+    connection: &LdapConnection,
     guid: ObjectGuid,
     attributes: &[&str],
-) -> Result<Entry, Fault> {
+) -> Result<LdapEntry, LdapRequestError> {
     let schema = connection.schema();
     let found = if schema.is_of_microsoft() {
         match connection.read(&dn_of(guid), schema.users, attributes).await {
             // The object belongs to another domain of the forest.
-            Err(Fault::Refused(result)) if result.rc == REFERRAL => None,
+            Err(LdapRequestError::Refused(result)) if result.rc == REFERRAL => None,
             other => other?,
         }
     } else {
@@ -23,14 +23,14 @@ pub(crate) async fn read(
         let mut found =
             connection.search(connection.domain(), Scope::Subtree, &filter, attributes, 2).await?;
         if found.len() > 1 {
-            return Err(Fault::Because(DirectoryReason::Ambiguous));
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::Ambiguous));
         }
         found.pop()
     };
-    found.ok_or(Fault::Because(DirectoryReason::NotFound))
+    found.ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))
 }
 
 /// The DN by which to change a user who was just read.
-pub(crate) fn target(connection: &Connection, guid: ObjectGuid, user: &Entry) -> String {
+pub(crate) fn target(connection: &LdapConnection, guid: ObjectGuid, user: &LdapEntry) -> String {
     if connection.schema().is_of_microsoft() { dn_of(guid) } else { user.dn().to_owned() }
 }

@@ -3,27 +3,27 @@
 //! All pages of a list come over one connection, since another controller cannot continue the list. When the list
 //! breaks off, the caller starts a new one.
 
-use super::dialect::{AccountState, Dialect, GroupMembers, KnownMembers, StatePart};
-use crate::connection::{Connection, Entry, MAX_PAGE, filter};
-use crate::error::Fault;
+use super::dialect::{AccountState, GroupMembers, KnownMembers, LdapDialect, StatePart};
+use crate::connection::{LdapConnection, LdapEntry, MAX_PAGE_SIZE, filter};
+use crate::error::LdapRequestError;
 use crate::users::profile::{self, ProfileAttributes};
 use crate::users::time;
 use passquorum_domain::directory::PersonQuery;
 use passquorum_domain::directory::{DistinguishedName, ListedUser, UserRef};
-use passquorum_domain::ports::{DirectoryReason, HavingProfile, Listing};
+use passquorum_domain::ports::{DirectoryErrorKind, ProfileFilter, UserFilter};
 use passquorum_domain::types::ids::ConnectionId;
 use std::collections::BTreeSet;
 
 /// The most pages without a user in one list. Missing rights can make some pages empty; a broken controller could send
 /// them endlessly.
-const MOST_EMPTY: u32 = 1000;
+const MAX_EMPTY_PAGES: u32 = 1000;
 
 /// A list that is being read.
-pub(crate) struct List {
-    dialect: &'static dyn Dialect,
+pub(crate) struct UserCursor {
+    dialect: &'static dyn LdapDialect,
     /// The users to keep, if the filter finds more.
     members: Option<KnownMembers>,
-    connection: Connection,
+    connection: LdapConnection,
     base: DistinguishedName,
     filter: String,
     /// The place where the next page begins.
@@ -35,22 +35,22 @@ pub(crate) struct List {
 }
 
 enum ListPosition {
-    Begin,
+    Start,
     After(Vec<u8>),
     End,
 }
 
-impl List {
+impl UserCursor {
     /// Prepares a list. Asks the controller only for the groups that the list needs.
     pub(crate) async fn begin(
-        dialect: &'static dyn Dialect,
-        connection: &Connection,
+        dialect: &'static dyn LdapDialect,
+        connection: &LdapConnection,
         base: &DistinguishedName,
-        listing: &Listing,
+        listing: &UserFilter,
         profiles: &ProfileAttributes,
-    ) -> Result<Self, Fault> {
+    ) -> Result<Self, LdapRequestError> {
         let mut conditions = Vec::new();
-        let mut place = ListPosition::Begin;
+        let mut place = ListPosition::Start;
         let mut members = None;
         if let Some(group) = &listing.member_of {
             match dialect.members(connection, group).await? {
@@ -59,25 +59,27 @@ impl List {
             }
         }
         match listing.profile {
-            HavingProfile::OrNot => {}
-            HavingProfile::Anywhere => {
+            ProfileFilter::Any => {}
+            ProfileFilter::InEitherAttribute => {
                 conditions.push(filter::any_of(profiles.names().map(profile::in_attribute)));
             }
-            HavingProfile::InPresentAttribute => {
+            ProfileFilter::InCurrentAttribute => {
                 conditions.extend(profiles.names().next().map(profile::in_attribute));
             }
-            HavingProfile::InFormerAttribute => match profiles.former() {
+            ProfileFilter::InFormerAttribute => match profiles.former() {
                 Some(former) => conditions.push(profile::in_attribute(former)),
                 None => place = ListPosition::End,
             },
-            HavingProfile::MadeUnderOthers(digest) => {
+            ProfileFilter::DigestOtherThan(digest) => {
                 let made = profiles.names().map(|name| profile::made_under_others(name, digest));
                 conditions.push(filter::any_of(made));
             }
         }
         conditions.extend(listing.foreign_in.as_deref().map(profile::none_in_attribute));
         let base = match &listing.below {
-            Some(below) if !below.is_within(base) => return Err(Fault::Because(DirectoryReason::NotFound)),
+            Some(below) if !below.is_within(base) => {
+                return Err(LdapRequestError::Reason(DirectoryErrorKind::NotFound));
+            }
             Some(below) => below.clone(),
             None => base.clone(),
         };
@@ -102,9 +104,9 @@ impl List {
         &mut self,
         connection: ConnectionId,
         dc: &str,
-    ) -> Result<Option<Vec<ListedUser>>, Fault> {
+    ) -> Result<Option<Vec<ListedUser>>, LdapRequestError> {
         let cookie = match std::mem::replace(&mut self.place, ListPosition::End) {
-            ListPosition::Begin => Vec::new(),
+            ListPosition::Start => Vec::new(),
             ListPosition::After(cookie) => cookie,
             ListPosition::End => return Ok(None),
         };
@@ -114,8 +116,10 @@ impl List {
         let of_password = of_password.chain(self.members.as_ref().map(|_| "gidNumber"));
         let attributes = always.into_iter().chain(of_password).chain(self.searched.iter().copied());
         let attributes = Vec::from_iter(attributes.collect::<BTreeSet<&str>>());
-        let page =
-            self.connection.page(self.base.as_str(), &self.filter, &attributes, MAX_PAGE, cookie).await?;
+        let page = self
+            .connection
+            .page(self.base.as_str(), &self.filter, &attributes, MAX_PAGE_SIZE, cookie)
+            .await?;
         if !page.cookie.is_empty() {
             self.connection.reserve();
             self.place = ListPosition::After(page.cookie);
@@ -123,8 +127,8 @@ impl List {
         if page.entries.is_empty() {
             self.empty += 1;
         }
-        if self.empty > MOST_EMPTY {
-            return Err(Fault::NotDone);
+        if self.empty > MAX_EMPTY_PAGES {
+            return Err(LdapRequestError::NotDone);
         }
         let mut users = page.entries;
         users.retain(|user| self.members.as_ref().is_none_or(|members| is_among(user, members)));
@@ -143,7 +147,7 @@ impl List {
     }
 }
 
-fn is_among(user: &Entry, members: &KnownMembers) -> bool {
+fn is_among(user: &LdapEntry, members: &KnownMembers) -> bool {
     DistinguishedName::parse(user.dn()).is_ok_and(|dn| members.names.contains(&dn.normalised()))
         || user
             .texts("sAMAccountName")
@@ -153,8 +157,8 @@ fn is_among(user: &Entry, members: &KnownMembers) -> bool {
 }
 
 /// Of the aliases it is all email addresses, with a space between two.
-fn searched_value(entry: &Entry, name: &str) -> Option<String> {
-    if name != PersonQuery::ALIASES {
+fn searched_value(entry: &LdapEntry, name: &str) -> Option<String> {
+    if name != PersonQuery::ALIAS_ATTRIBUTE {
         return entry.text(name).map(str::to_owned);
     }
     let typed = entry.texts(name).iter().filter_map(|alias| alias.split_once(':'));
@@ -165,7 +169,7 @@ fn searched_value(entry: &Entry, name: &str) -> Option<String> {
 
 /// Leaves out a user who cannot be read, so that one broken object does not end a task for all others.
 fn listed(
-    entry: &Entry,
+    entry: &LdapEntry,
     state: AccountState,
     connection: ConnectionId,
     dc: &str,

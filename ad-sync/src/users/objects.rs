@@ -1,17 +1,17 @@
 //! Searches the domain for the groups and OUs by which administrators select users.
 
-use crate::connection::{Connection, filter};
-use crate::error::Fault;
+use crate::connection::{LdapConnection, filter};
+use crate::error::LdapRequestError;
 use ldap3::Scope;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::ObjectQuery;
 
 /// Searches the whole domain, since groups are often outside the search base of the users.
 pub(crate) async fn search(
-    connection: &Connection,
+    connection: &LdapConnection,
     query: &ObjectQuery,
     most: u32,
-) -> Result<Vec<DistinguishedName>, Fault> {
+) -> Result<Vec<DistinguishedName>, LdapRequestError> {
     let filter = filter::objects_like(connection.schema(), query);
     let most = i32::try_from(most).unwrap_or(i32::MAX);
     let found =

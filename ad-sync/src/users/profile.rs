@@ -9,43 +9,45 @@
 //! The attributes of OpenLDAP and 389 take many values, so two writers of a first profile would both succeed. There a constant second
 //! value stands beside the profile, which only one of them can add.
 
-use crate::connection::{Change, Connection, filter};
-use crate::error::Fault;
+use crate::connection::{AttributeChange, LdapConnection, filter};
+use crate::error::LdapRequestError;
 use crate::users::identity;
-use crate::users::versions::{self, Numbers};
+use crate::users::versions::{self, AttributeNumberCache};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::ObjectGuid;
-use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, ProfileValue, RequirementsDigest};
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::policy::profile::{
+    AttributeVersion, DirectoryProfile, ProfileValue, RequirementsDigest,
+};
+use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::types::blob::Blob;
 use std::sync::Arc;
 
 /// The prefixes of the two forms.
-const PREFIXES: [&str; 2] = [SEALED, SEALED_UNDER];
-const SEALED: &str = "pq1:";
-const SEALED_UNDER: &str = "pq2:";
-const COMPANION: &[u8] = b"pq0:";
+const PROFILE_PREFIXES: [&str; 2] = [V1_PREFIX, V2_PREFIX];
+const V1_PREFIX: &str = "pq1:";
+const V2_PREFIX: &str = "pq2:";
+const COMPANION_VALUE: &[u8] = b"pq0:";
 /// What OpenLDAP and 389 answer to a second value in an attribute that takes one.
-const SINGLE_VALUED: [u32; 2] = [19, 65];
+const SINGLE_VALUE_ERROR_CODES: [u32; 2] = [19, 65];
 /// The most bytes of a value. Some attributes accept more, but controllers answer slowly then.
-const MAX: usize = 1_400_000;
+const MAX_VALUE_BYTES: usize = 1_400_000;
 
 /// The filter for users with a profile in this attribute.
 pub(crate) fn in_attribute(attribute: &str) -> String {
-    filter::begins_with(attribute, &PREFIXES)
+    filter::begins_with(attribute, &PROFILE_PREFIXES)
 }
 
 /// The filter for users with a foreign value in this attribute.
 pub(crate) fn none_in_attribute(attribute: &str) -> String {
-    filter::begins_otherwise(attribute, &PREFIXES)
+    filter::begins_otherwise(attribute, &PROFILE_PREFIXES)
 }
 
 /// The filter for users whose profile in this attribute has another digest, so that they made it under other
 /// requirements.
 pub(crate) fn made_under_others(attribute: &str, digest: RequirementsDigest) -> String {
-    filter::begins_with_but(attribute, SEALED_UNDER, &format!("{SEALED_UNDER}{digest}:"))
+    filter::begins_with_but(attribute, V2_PREFIX, &format!("{V2_PREFIX}{digest}:"))
 }
 
 /// The attributes that hold profiles.
@@ -53,7 +55,7 @@ pub(crate) fn made_under_others(attribute: &str, digest: RequirementsDigest) -> 
 pub struct ProfileAttributes {
     present: String,
     former: Option<String>,
-    numbers: Arc<Numbers>,
+    numbers: Arc<AttributeNumberCache>,
 }
 
 impl ProfileAttributes {
@@ -82,29 +84,29 @@ impl ProfileAttributes {
     /// The replication numbers of [`Self::names`].
     pub(crate) async fn numbers(
         &self,
-        connection: &Connection,
-    ) -> Result<Vec<Option<versions::AttributeNumber>>, Fault> {
+        connection: &LdapConnection,
+    ) -> Result<Vec<Option<versions::AttributeNumber>>, LdapRequestError> {
         self.numbers.of(connection, &self.names().collect::<Vec<_>>()).await
     }
 }
 
 /// The content of both attributes of one user.
-struct Held {
+struct ProfileAttributeValues {
     present: Option<ProfileValue>,
     former: Option<ProfileValue>,
     places: Vec<AttributeVersion>,
-    /// Whether the present and the former attribute have [`COMPANION`].
+    /// Whether the present and the former attribute have [`COMPANION_VALUE`].
     companions: (bool, bool),
     target: String,
 }
 
-impl Held {
+impl ProfileAttributeValues {
     /// The user's profile. The former attribute counts only while the new one is empty.
     fn profile(&self) -> Option<&ProfileValue> {
         self.present.as_ref().or(self.former.as_ref())
     }
 
-    fn into_profile(self, attributes: &ProfileAttributes) -> HeldProfile {
+    fn into_profile(self, attributes: &ProfileAttributes) -> DirectoryProfile {
         let mut places = self.places.into_iter();
         let nowhere = || AttributeVersion { attribute: attributes.present.clone(), version: None };
         let next = places.next().unwrap_or_else(nowhere);
@@ -112,34 +114,34 @@ impl Held {
             (None, Some(_)) => places.next().unwrap_or_else(nowhere),
             _ => next.clone(),
         };
-        HeldProfile { value: self.present.or(self.former), at, next }
+        DirectoryProfile { value: self.present.or(self.former), at, next }
     }
 }
 
 async fn held(
-    connection: &Connection,
+    connection: &LdapConnection,
     guid: ObjectGuid,
     attributes: &ProfileAttributes,
-) -> Result<Held, Fault> {
+) -> Result<ProfileAttributeValues, LdapRequestError> {
     let numbers = attributes.numbers(connection).await?;
-    let wanted: Vec<&str> = attributes.names().chain([versions::ATTRIBUTE]).collect();
+    let wanted: Vec<&str> = attributes.names().chain([versions::METADATA_ATTR]).collect();
     let entry = identity::read(connection, guid, &wanted).await?;
-    let has_companion = |attribute: &str| entry.values(attribute).contains(&COMPANION);
+    let has_companion = |attribute: &str| entry.values(attribute).contains(&COMPANION_VALUE);
     let value = |attribute: &str| match Vec::from_iter(
-        entry.values(attribute).into_iter().filter(|one| *one != COMPANION),
+        entry.values(attribute).into_iter().filter(|one| *one != COMPANION_VALUE),
     )
     .as_slice()
     {
         [] => Ok(None),
         [value] => decode(value).map(Some),
-        _ => Err(DirectoryReason::ForeignValue),
+        _ => Err(DirectoryErrorKind::ForeignValue),
     };
     let place = |(name, number): (&str, _)| AttributeVersion {
         attribute: name.to_owned(),
         version: versions::of(&entry, number),
     };
-    Ok(Held {
-        present: value(&attributes.present).map_err(Fault::Because)?,
+    Ok(ProfileAttributeValues {
+        present: value(&attributes.present).map_err(LdapRequestError::Reason)?,
         // A foreign value in the former attribute stays there.
         former: attributes.former.as_deref().and_then(|former| value(former).ok().flatten()),
         places: attributes.names().zip(numbers).map(place).collect(),
@@ -149,45 +151,48 @@ async fn held(
 }
 
 pub(crate) async fn read(
-    connection: &Connection,
+    connection: &LdapConnection,
     guid: ObjectGuid,
     attributes: &ProfileAttributes,
-) -> Result<HeldProfile, Fault> {
+) -> Result<DirectoryProfile, LdapRequestError> {
     Ok(held(connection, guid, attributes).await?.into_profile(attributes))
 }
 
 pub(crate) async fn write(
-    connection: &Connection,
+    connection: &LdapConnection,
     guid: ObjectGuid,
     attributes: &ProfileAttributes,
-    expected: &HeldProfile,
+    expected: &DirectoryProfile,
     new: Option<&ProfileValue>,
-) -> Result<(), Fault> {
+) -> Result<(), LdapRequestError> {
     let encoded = new.map(encode);
-    if encoded.as_ref().is_some_and(|value| value.len() > MAX) {
-        return Err(Fault::Because(DirectoryReason::TooLarge));
+    if encoded.as_ref().is_some_and(|value| value.len() > MAX_VALUE_BYTES) {
+        return Err(LdapRequestError::Reason(DirectoryErrorKind::TooLarge));
     }
     // This read distinguishes a foreign value from a changed profile. The modification below is the real check.
     let held = held(connection, guid, attributes).await?;
     // A profile is sealed for one version of the attribute. With another version, a later read would reject it.
     let moved_on = held.places.first().is_none_or(|place| place.version != expected.next.version);
     if held.profile() != expected.value.as_ref() || (new.is_some() && moved_on) {
-        return Err(Fault::Because(DirectoryReason::Changed));
+        return Err(LdapRequestError::Reason(DirectoryErrorKind::Changed));
     }
     let changes = |adds_companion: bool| {
         let present = attributes.present.as_str();
         let mut changes = Vec::new();
         if held.present.as_ref() != new {
-            changes.extend(held.present.as_ref().map(|value| Change::Delete(present, encode(value))));
-            changes.extend(encoded.clone().map(|value| Change::Add(present, value)));
-            changes.extend(adds_companion.then(|| Change::Add(present, COMPANION.to_vec())));
+            changes
+                .extend(held.present.as_ref().map(|value| AttributeChange::Delete(present, encode(value))));
+            changes.extend(encoded.clone().map(|value| AttributeChange::Add(present, value)));
+            changes.extend(adds_companion.then(|| AttributeChange::Add(present, COMPANION_VALUE.to_vec())));
             changes.extend(
-                (new.is_none() && held.companions.0).then(|| Change::Delete(present, COMPANION.to_vec())),
+                (new.is_none() && held.companions.0)
+                    .then(|| AttributeChange::Delete(present, COMPANION_VALUE.to_vec())),
             );
         }
         if let (Some(former), Some(value)) = (&attributes.former, &held.former) {
-            changes.push(Change::Delete(former, encode(value)));
-            changes.extend(held.companions.1.then(|| Change::Delete(former, COMPANION.to_vec())));
+            changes.push(AttributeChange::Delete(former, encode(value)));
+            changes
+                .extend(held.companions.1.then(|| AttributeChange::Delete(former, COMPANION_VALUE.to_vec())));
         }
         changes
     };
@@ -198,7 +203,9 @@ pub(crate) async fn write(
         return Ok(());
     }
     match connection.modify(&held.target, first, Vec::new()).await {
-        Err(Fault::Refused(result)) if adds_companion && SINGLE_VALUED.contains(&result.rc) => {
+        Err(LdapRequestError::Refused(result))
+            if adds_companion && SINGLE_VALUE_ERROR_CODES.contains(&result.rc) =>
+        {
             connection.modify(&held.target, changes(false), Vec::new()).await
         }
         outcome => outcome,
@@ -208,25 +215,25 @@ pub(crate) async fn write(
 pub(crate) fn encode(value: &ProfileValue) -> Vec<u8> {
     let sealed = STANDARD.encode(value.sealed.as_bytes());
     match value.digest {
-        None => format!("{SEALED}{sealed}"),
-        Some(digest) => format!("{SEALED_UNDER}{digest}:{sealed}"),
+        None => format!("{V1_PREFIX}{sealed}"),
+        Some(digest) => format!("{V2_PREFIX}{digest}:{sealed}"),
     }
     .into_bytes()
 }
 
-pub(crate) fn decode(value: &[u8]) -> Result<ProfileValue, DirectoryReason> {
+pub(crate) fn decode(value: &[u8]) -> Result<ProfileValue, DirectoryErrorKind> {
     let read = || {
         let text = std::str::from_utf8(value).ok()?;
-        let (digest, sealed) = match text.strip_prefix(SEALED) {
+        let (digest, sealed) = match text.strip_prefix(V1_PREFIX) {
             Some(sealed) => (None, sealed),
             None => {
-                let (digest, sealed) = text.strip_prefix(SEALED_UNDER)?.split_once(':')?;
+                let (digest, sealed) = text.strip_prefix(V2_PREFIX)?.split_once(':')?;
                 (Some(digest.parse().ok()?), sealed)
             }
         };
         Some(ProfileValue { sealed: STANDARD.decode(sealed).map(Blob::from).ok()?, digest })
     };
-    read().ok_or(DirectoryReason::ForeignValue)
+    read().ok_or(DirectoryErrorKind::ForeignValue)
 }
 
 #[cfg(test)]
@@ -261,7 +268,7 @@ mod tests {
             b"",
             b"pq1:AP8",
         ] {
-            assert_eq!(decode(value), Err(DirectoryReason::ForeignValue), "{value:?}");
+            assert_eq!(decode(value), Err(DirectoryErrorKind::ForeignValue), "{value:?}");
         }
     }
 

@@ -1,18 +1,18 @@
 //! The notations of time in directories.
 
-use crate::connection::{Connection, filter};
-use crate::error::Fault;
+use crate::connection::{LdapConnection, filter};
+use crate::error::LdapRequestError;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 
 /// The time of the controller's clock as a Windows FILETIME. The domain decides by this clock.
-pub(crate) async fn now(connection: &Connection) -> Result<Option<i64>, Fault> {
-    let root = connection.read("", filter::ANY, &["currentTime"]).await?;
+pub(crate) async fn now(connection: &LdapConnection) -> Result<Option<i64>, LdapRequestError> {
+    let root = connection.read("", filter::ANY_OBJECT, &["currentTime"]).await?;
     Ok(root.as_ref().and_then(|root| root.text("currentTime")).and_then(file_time))
 }
 
 /// The milliseconds between 1601 and 1970.
-const TO_UNIX: i64 = 11_644_473_600_000;
+const UNIX_EPOCH_OFFSET_MS: i64 = 11_644_473_600_000;
 
 /// Converts a generalized time.
 pub(crate) fn instant(text: &str) -> Option<Timestamp> {
@@ -21,13 +21,13 @@ pub(crate) fn instant(text: &str) -> Option<Timestamp> {
 
 /// Converts a Windows FILETIME; `None` when it means never.
 pub(crate) fn instant_of(ticks: i64) -> Option<Timestamp> {
-    let milliseconds = (0 < ticks && ticks < i64::MAX).then_some(ticks / 10_000 - TO_UNIX)?;
+    let milliseconds = (0 < ticks && ticks < i64::MAX).then_some(ticks / 10_000 - UNIX_EPOCH_OFFSET_MS)?;
     u64::try_from(milliseconds).ok().map(Timestamp)
 }
 
 /// Converts a generalized time such as `20260102030405.0Z` to a Windows FILETIME: 100 ns since 1601-01-01.
 fn file_time(text: &str) -> Option<i64> {
-    Some((utc::parse_generalized(text)? * 1000 + TO_UNIX) * 10_000)
+    Some((utc::parse_generalized(text)? * 1000 + UNIX_EPOCH_OFFSET_MS) * 10_000)
 }
 
 /// The generalized time of an instant.

@@ -5,19 +5,19 @@
 //! The access account needs the right to read that property of users. Without it, or when the attribute's number is not
 //! known, there is no version. That is not an error.
 
-use crate::connection::{Connection, Entry, filter};
-use crate::error::Fault;
+use crate::connection::{LdapConnection, LdapEntry, filter};
+use crate::error::LdapRequestError;
 use ldap3::Scope;
 use tokio::sync::OnceCell;
 
-pub(crate) const ATTRIBUTE: &str = "replPropertyMetaData";
-pub(crate) const SCHEMA: &str = "schemaNamingContext";
+pub(crate) const METADATA_ATTR: &str = "replPropertyMetaData";
+pub(crate) const SCHEMA_CONTEXT_ATTR: &str = "schemaNamingContext";
 /// Version, reserved, count, reserved.
-const HEADER: usize = 16;
+const HEADER_LEN: usize = 16;
 /// Number, version, time, originating invocation (16), originating and local USN.
-const STAMP: usize = 48;
+const STAMP_LEN: usize = 48;
 /// Prefixes of object identifiers with the number that every controller gives them.
-const PREFIXES: [(&str, u32); 6] = [
+const OID_PREFIXES: [(&str, u32); 6] = [
     ("2.5.4", 0),
     ("1.2.840.113556.1.2", 2),
     ("1.2.840.113556.1.4", 9),
@@ -26,7 +26,7 @@ const PREFIXES: [(&str, u32); 6] = [
     ("1.3.6.1.1.1.1", 37),
 ];
 /// The largest last part of an identifier that needs no prefix of its own.
-const MAX_LAST: u32 = 0x3FFF;
+const MAX_LAST_ARC: u32 = 0x3FFF;
 
 /// The number by which replication names an attribute.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -37,21 +37,21 @@ pub(crate) const LAST_LOGON_TIMESTAMP: AttributeNumber = AttributeNumber(9 << 16
 
 /// The numbers of some attributes, read from the schema once.
 #[derive(Debug, Default)]
-pub(crate) struct Numbers(OnceCell<Vec<Option<AttributeNumber>>>);
+pub(crate) struct AttributeNumberCache(OnceCell<Vec<Option<AttributeNumber>>>);
 
-impl Numbers {
+impl AttributeNumberCache {
     /// The numbers in the order of `names`. Every call must pass the same names.
     pub(crate) async fn of(
         &self,
-        connection: &Connection,
+        connection: &LdapConnection,
         names: &[&str],
-    ) -> Result<Vec<Option<AttributeNumber>>, Fault> {
+    ) -> Result<Vec<Option<AttributeNumber>>, LdapRequestError> {
         if !connection.schema().is_of_microsoft() {
             return Ok(vec![None; names.len()]);
         }
         let ask = || async {
-            let root = connection.read("", filter::ANY, &[SCHEMA]).await?;
-            let schema = root.as_ref().and_then(|root| root.text(SCHEMA)).unwrap_or_default();
+            let root = connection.read("", filter::ANY_OBJECT, &[SCHEMA_CONTEXT_ATTR]).await?;
+            let schema = root.as_ref().and_then(|root| root.text(SCHEMA_CONTEXT_ATTR)).unwrap_or_default();
             let mut numbers = Vec::new();
             for name in names {
                 numbers.push(number(connection, schema, name).await?);
@@ -61,13 +61,17 @@ impl Numbers {
         match self.0.get_or_try_init(ask).await {
             Ok(numbers) => Ok(numbers.clone()),
             // A refusal is not cached, so the next call asks again.
-            Err(Fault::Refused(_)) => Ok(vec![None; names.len()]),
+            Err(LdapRequestError::Refused(_)) => Ok(vec![None; names.len()]),
             Err(fault) => Err(fault),
         }
     }
 }
 
-async fn number(connection: &Connection, schema: &str, name: &str) -> Result<Option<AttributeNumber>, Fault> {
+async fn number(
+    connection: &LdapConnection,
+    schema: &str,
+    name: &str,
+) -> Result<Option<AttributeNumber>, LdapRequestError> {
     let filter = filter::attribute_named(name);
     let wanted = ["attributeID", "msDS-IntId"];
     let found = connection.search(schema, Scope::OneLevel, &filter, &wanted, 1).await?;
@@ -79,20 +83,29 @@ async fn number(connection: &Connection, schema: &str, name: &str) -> Result<Opt
 }
 
 /// The most characters that the schema allows in an attribute; `None` when it sets no limit.
-pub(crate) async fn longest(connection: &Connection, schema: &str, name: &str) -> Result<Option<i64>, Fault> {
+pub(crate) async fn longest(
+    connection: &LdapConnection,
+    schema: &str,
+    name: &str,
+) -> Result<Option<i64>, LdapRequestError> {
     let filter = filter::attribute_named(name);
     match connection.search(schema, Scope::OneLevel, &filter, &["rangeUpper"], 1).await {
         Ok(found) => Ok(found.first().and_then(|entry| entry.number("rangeUpper"))),
         // The access account may not read the schema.
-        Err(Fault::Refused(_)) => Ok(None),
+        Err(LdapRequestError::Refused(_)) => Ok(None),
         Err(fault) => Err(fault),
     }
 }
 
 /// The names that the schema has no attribute for. None if the access account cannot read it.
-pub(crate) async fn unknown(connection: &Connection, names: &[String]) -> Result<Vec<String>, Fault> {
-    let root = connection.read("", filter::ANY, &[SCHEMA]).await?;
-    let Some(schema) = root.as_ref().and_then(|root| root.text(SCHEMA)) else { return Ok(Vec::new()) };
+pub(crate) async fn unknown(
+    connection: &LdapConnection,
+    names: &[String],
+) -> Result<Vec<String>, LdapRequestError> {
+    let root = connection.read("", filter::ANY_OBJECT, &[SCHEMA_CONTEXT_ATTR]).await?;
+    let Some(schema) = root.as_ref().and_then(|root| root.text(SCHEMA_CONTEXT_ATTR)) else {
+        return Ok(Vec::new());
+    };
     let mut unknown = Vec::new();
     for name in names {
         match connection
@@ -106,7 +119,7 @@ pub(crate) async fn unknown(connection: &Connection, names: &[String]) -> Result
             .await
         {
             Ok(found) => unknown.extend(found.is_empty().then(|| name.clone())),
-            Err(Fault::Refused(_)) => return Ok(Vec::new()),
+            Err(LdapRequestError::Refused(_)) => return Ok(Vec::new()),
             Err(fault) => return Err(fault),
         }
     }
@@ -115,15 +128,15 @@ pub(crate) async fn unknown(connection: &Connection, names: &[String]) -> Result
 
 fn of_identifier(identifier: &str) -> Option<AttributeNumber> {
     let (prefix, last) = identifier.rsplit_once('.')?;
-    let last: u32 = last.parse().ok().filter(|last| *last <= MAX_LAST)?;
-    let (_, number) = PREFIXES.iter().find(|(known, _)| *known == prefix)?;
+    let last: u32 = last.parse().ok().filter(|last| *last <= MAX_LAST_ARC)?;
+    let (_, number) = OID_PREFIXES.iter().find(|(known, _)| *known == prefix)?;
     Some(AttributeNumber(number << 16 | last))
 }
 
-/// The version of an attribute, from an entry that was read with [`ATTRIBUTE`]. It is 0 when the attribute was never
+/// The version of an attribute, from an entry that was read with [`METADATA_ATTR`]. It is 0 when the attribute was never
 /// written.
-pub(crate) fn of(entry: &Entry, number: Option<AttributeNumber>) -> Option<u32> {
-    let values = entry.values(ATTRIBUTE);
+pub(crate) fn of(entry: &LdapEntry, number: Option<AttributeNumber>) -> Option<u32> {
+    let values = entry.values(METADATA_ATTR);
     version(values.first()?, number?)
 }
 
@@ -133,11 +146,11 @@ fn version(vector: &[u8], AttributeNumber(wanted): AttributeNumber) -> Option<u3
     };
     let form = word(vector, 0)?;
     let count = usize::try_from(word(vector, 8)?).ok()?;
-    let stamps = vector.get(HEADER..)?;
-    if form != 1 || count.checked_mul(STAMP) != Some(stamps.len()) {
+    let stamps = vector.get(HEADER_LEN..)?;
+    if form != 1 || count.checked_mul(STAMP_LEN) != Some(stamps.len()) {
         return None;
     }
-    let of_wanted = stamps.chunks_exact(STAMP).find(|stamp| word(stamp, 0) == Some(wanted));
+    let of_wanted = stamps.chunks_exact(STAMP_LEN).find(|stamp| word(stamp, 0) == Some(wanted));
     of_wanted.map_or(Some(0), |stamp| word(stamp, 4))
 }
 

@@ -5,11 +5,11 @@ use crate::fake_controller::{Act, FakeController};
 use crate::ldaps::{SERVICE_PASSWORD, names};
 use crate::lds_instance::LdsInstance;
 use crate::people::{dn, one, password};
-use passquorum_ad_sync::conformance::{self, Fixture};
+use passquorum_ad_sync::conformance::{self, DirectoryFixture};
 use passquorum_ad_sync::discovery::discover;
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::directory::{Address, DirectoryKind, DomainPasswordRules};
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::directory::{ControllerAddress, DirectoryKind, DomainPasswordRules};
+use passquorum_domain::ports::DirectoryErrorKind;
 use std::sync::Mutex;
 
 async fn start(instance: LdsInstance) -> (FakeController, LdapsSettings) {
@@ -24,7 +24,7 @@ async fn start(instance: LdsInstance) -> (FakeController, LdapsSettings) {
 #[tokio::test]
 async fn an_instance_conforms() {
     let (_server, settings) = start(LdsInstance::new()).await;
-    let fixture = Fixture {
+    let fixture = DirectoryFixture {
         primary_group: None,
         rules: DomainPasswordRules::UNREADABLE,
         strict_rules: None,
@@ -47,10 +47,10 @@ async fn an_instance_conforms() {
 #[tokio::test]
 async fn an_instance_is_detected_and_is_no_domain() {
     let (server, settings) = start(LdsInstance::new()).await;
-    let found = discover(&names(), &Address::parse(&server.url()).unwrap()).await.unwrap();
+    let found = discover(&names(), &ControllerAddress::parse(&server.url()).unwrap()).await.unwrap();
     assert_eq!((found.kind, found.base), (DirectoryKind::AdLds, dn(BASE)));
     let refused = open(&LdapsSettings { kind: DirectoryKind::ActiveDirectory, ..settings }).check().await;
-    assert_eq!(refused.unwrap_err().reason, DirectoryReason::OtherKind(DirectoryKind::AdLds));
+    assert_eq!(refused.unwrap_err().reason, DirectoryErrorKind::KindMismatch(DirectoryKind::AdLds));
 }
 
 #[tokio::test]
@@ -77,7 +77,7 @@ async fn attributes_replace_the_flags_of_a_domain() {
     let alice = one(directory.as_ref(), "alice").await;
     assert_eq!(
         directory.set_must_change(&alice.user).await.unwrap_err().reason,
-        DirectoryReason::NeverDemanded
+        DirectoryErrorKind::NeverDemanded
     );
     assert!(one(directory.as_ref(), "bob").await.status.expired && !alice.status.expired);
 }
@@ -90,9 +90,9 @@ async fn the_hosts_rules_refuse_a_password_but_a_young_one_can_be_reset() {
     let first = password("Fresh-Passw0rd-9zq");
     let second = password("Later-Passw0rd-7kx");
     let short = directory.reset_password(&dave, &password("Qx7-z"), PLAIN).await;
-    assert_eq!(short.unwrap_err().reason, DirectoryReason::PasswordPolicy);
+    assert_eq!(short.unwrap_err().reason, DirectoryErrorKind::PasswordPolicy);
     directory.reset_password(&dave, &first, PLAIN).await.unwrap();
     let young = directory.change_password(&dave, &first, &second).await;
-    assert_eq!(young.unwrap_err().reason, DirectoryReason::PasswordPolicy);
+    assert_eq!(young.unwrap_err().reason, DirectoryErrorKind::PasswordPolicy);
     directory.reset_password(&dave, &second, PLAIN).await.unwrap();
 }

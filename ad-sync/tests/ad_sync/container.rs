@@ -2,8 +2,8 @@
 
 use crate::people::{CONNECTION, dn};
 use async_trait::async_trait;
-use passquorum_ad_sync::conformance::container::{OutsideEditor, Parties, verify};
-use passquorum_ad_sync::demo::{self, DemoContainer, DemoDirectory, Seed};
+use passquorum_ad_sync::conformance::container::{ContainerFixture, ExternalEditor, verify};
+use passquorum_ad_sync::demo::{self, DemoContainer, DemoDirectory, DemoSeed};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::RealmId;
 use std::path::PathBuf;
@@ -24,7 +24,7 @@ impl FileEditor {
 }
 
 #[async_trait]
-impl OutsideEditor for FileEditor {
+impl ExternalEditor for FileEditor {
     async fn replace_document(&self, document: &[u8]) {
         let document = serde_json::to_value(Blob::from(document)).unwrap();
         self.edit(|domain| domain["containers"][CONTAINER_DN.to_lowercase()]["document"] = document);
@@ -39,12 +39,12 @@ impl OutsideEditor for FileEditor {
 async fn the_demonstration_directorys_container_conforms() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("directory.json");
-    demo::seed(&path, &Seed::demo()).unwrap();
+    demo::seed(&path, &DemoSeed::demo()).unwrap();
     let open = |realm| DemoContainer::open(DemoDirectory::open(&path, CONNECTION), realm, &dn(CONTAINER_DN));
     let one = open(REALM);
     let other = open(REALM);
     let stranger = open(OTHER_REALM);
     let editor = FileEditor(path.clone());
-    let parties = Parties { one: &one, other: &other, stranger: &stranger, editor: &editor };
+    let parties = ContainerFixture { one: &one, other: &other, stranger: &stranger, editor: &editor };
     verify(&parties).await.unwrap();
 }

@@ -3,27 +3,30 @@
 use crate::operator_search::{PEOPLE, finds_by_department_and_number};
 use crate::people::{CONNECTION, Layout, dn, first_password, fixture, one, password};
 use passquorum_ad_sync::conformance;
-use passquorum_ad_sync::demo::{self, DemoDirectory, Person, Seed};
-use passquorum_domain::ports::{BarredReason, Clock, Directory, DirectoryReason, PasswordCheck, Retry};
+use passquorum_ad_sync::demo::{self, DemoDirectory, DemoSeed, SeedUser};
+use passquorum_domain::ports::{
+    BarredReason, Clock, Directory, DirectoryErrorKind, PasswordCheck, RetrySafety,
+};
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-fn seed() -> Seed {
+fn seed() -> DemoSeed {
     let person =
-        |account: &str, groups: &[&str]| Person::new(account, account, &first_password(account), groups);
-    let shared = |account: &str| Person { mail: Some("shared@demo.example".into()), ..person(account, &[]) };
-    Seed {
+        |account: &str, groups: &[&str]| SeedUser::new(account, account, &first_password(account), groups);
+    let shared =
+        |account: &str| SeedUser { mail: Some("shared@demo.example".into()), ..person(account, &[]) };
+    DemoSeed {
         people: vec![
             person("alice", &["SSPR-Users"]),
             person("bob", &["SSPR-Users"]),
             person("carol", &["SSPR-Staff"]),
             person("dave", &["SSPR-Users"]),
-            Person { strict: true, ..person("erin", &["SSPR-Users"]) },
+            SeedUser { strict: true, ..person("erin", &["SSPR-Users"]) },
             shared("frank"),
             shared("grace"),
-            Person { disabled: true, ..person("heidi", &[]) },
-            Person { protected: true, mail: Some("erin@demo.example".into()), ..person("ivan", &[]) },
+            SeedUser { disabled: true, ..person("heidi", &[]) },
+            SeedUser { protected: true, mail: Some("erin@demo.example".into()), ..person("ivan", &[]) },
         ],
         nested: vec![("SSPR-Staff".into(), "SSPR-Users".into())],
     }
@@ -31,10 +34,10 @@ fn seed() -> Seed {
 
 const LAYOUT: Layout<'_> = Layout {
     mail_domain: "demo.example",
-    base: demo::BASE,
-    groups: demo::GROUPS,
-    admins: demo::ADMINISTRATORS,
-    primary_group: demo::USERS,
+    base: demo::BASE_DN,
+    groups: demo::GROUPS_OU,
+    admins: demo::ADMIN_GROUP,
+    primary_group: demo::USERS_GROUP,
 };
 
 #[tokio::test]
@@ -53,7 +56,7 @@ async fn the_suite_notices_a_directory_that_breaks_a_rule() {
     let path = folder.path().join("directory.json");
     demo::seed(&path, &seed()).unwrap();
     let directory = DemoDirectory::open(path, CONNECTION);
-    let impatient = conformance::Fixture { lockout_threshold: 4, ..fixture(&LAYOUT) };
+    let impatient = conformance::DirectoryFixture { lockout_threshold: 4, ..fixture(&LAYOUT) };
     let violation = conformance::verify(&directory, &impatient).await.unwrap_err();
     assert!(violation.rule.contains("threshold"), "{violation}");
 }
@@ -62,13 +65,13 @@ async fn the_suite_notices_a_directory_that_breaks_a_rule() {
 async fn a_seed_never_replaces_a_directory() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("directory.json");
-    assert!(demo::seed(&path, &Seed::demo()).unwrap());
+    assert!(demo::seed(&path, &DemoSeed::demo()).unwrap());
     let directory = DemoDirectory::open(&path, CONNECTION);
     let alice = one(&directory, "alice").await;
     let new = password("Copper-Kettle-77");
     let options = passquorum_domain::ports::ResetOptions { unlock: false, must_change: false };
     directory.reset_password(&alice.user, &new, options).await.unwrap();
-    assert!(!demo::seed(&path, &Seed::demo()).unwrap());
+    assert!(!demo::seed(&path, &DemoSeed::demo()).unwrap());
     assert_eq!(directory.check_password(&alice, &new).await.unwrap(), PasswordCheck::Right);
 }
 
@@ -76,15 +79,15 @@ async fn a_seed_never_replaces_a_directory() {
 async fn the_demo_users_have_their_roles_and_passwords() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("directory.json");
-    demo::seed(&path, &Seed::demo()).unwrap();
+    demo::seed(&path, &DemoSeed::demo()).unwrap();
     let directory = DemoDirectory::open(path, CONNECTION);
-    let roles = [dn(demo::ADMINISTRATORS), dn(demo::HELPDESK)];
+    let roles = [dn(demo::ADMIN_GROUP), dn(demo::HELPDESK_GROUP)];
     for (account, expected) in [("ada", &roles[..1]), ("hugo", &roles[1..]), ("alice", &[])] {
         let user = one(&directory, account).await;
         assert_eq!(directory.belonging(&user, &roles, &[]).await.unwrap().to, expected, "{account}");
-        assert!(user.dn.is_within(&dn(demo::PEOPLE)));
+        assert!(user.dn.is_within(&dn(demo::USERS_OU)));
     }
-    for person in Seed::demo().people {
+    for person in DemoSeed::demo().people {
         let user = one(&directory, &person.account).await;
         let expected = if person.disabled {
             PasswordCheck::Barred(BarredReason::Disabled)
@@ -106,7 +109,7 @@ async fn an_absent_or_damaged_file_is_unreachable_and_safe_to_retry() {
             std::fs::write(&path, content).unwrap();
         }
         let error = directory.check().await.unwrap_err();
-        assert_eq!((error.reason, error.retry), (DirectoryReason::Unreachable, Retry::Safe));
+        assert_eq!((error.reason, error.retry), (DirectoryErrorKind::Unreachable, RetrySafety::Safe));
     }
 }
 
@@ -114,7 +117,7 @@ async fn an_absent_or_damaged_file_is_unreachable_and_safe_to_retry() {
 async fn attempts_through_many_handles_are_all_counted() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("directory.json");
-    demo::seed(&path, &Seed::demo()).unwrap();
+    demo::seed(&path, &DemoSeed::demo()).unwrap();
     // Each attempt opens the directory itself, as separate processes do. They share only the file's lock.
     let tries = (0..12).map(|_| {
         let directory = DemoDirectory::open(&path, CONNECTION);
@@ -145,7 +148,7 @@ impl Clock for TestClock {
 async fn a_lockout_ends_by_itself_and_old_attempts_are_forgotten() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("directory.json");
-    demo::seed(&path, &Seed::demo()).unwrap();
+    demo::seed(&path, &DemoSeed::demo()).unwrap();
     let clock = Arc::new(TestClock(AtomicU64::new(1_000_000)));
     let directory = DemoDirectory::open_with_clock(path, CONNECTION, clock.clone());
     let bob = one(&directory, "bob").await;
@@ -169,8 +172,8 @@ async fn the_demonstration_directory_finds_by_department_and_number() {
     let folder = tempfile::tempdir().unwrap();
     let path = folder.path().join("directory.json");
     let person = |(account, department, number)| {
-        Person::new(account, account, "any", &[]).working_in(department, number)
+        SeedUser::new(account, account, "any", &[]).working_in(department, number)
     };
-    demo::seed(&path, &Seed { people: PEOPLE.map(person).into(), nested: Vec::new() }).unwrap();
+    demo::seed(&path, &DemoSeed { people: PEOPLE.map(person).into(), nested: Vec::new() }).unwrap();
     finds_by_department_and_number(&DemoDirectory::open(path, CONNECTION)).await;
 }

@@ -9,7 +9,9 @@ use crate::ldaps::open;
 use crate::people::{CONNECTION, dn, one, password};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{LoginName, ObjectGuid, UserRef};
-use passquorum_domain::ports::{Directory, DirectoryReason, Found, Listing, ResetOptions, Retry};
+use passquorum_domain::ports::{
+    Directory, DirectoryErrorKind, ResetOptions, RetrySafety, UserFilter, UserLookup,
+};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::sealed::Sealed;
 use std::sync::atomic::{AtomicU32, Ordering};
@@ -56,11 +58,11 @@ fn alice() -> LoginName {
 async fn is_skipped(name: &str, controller: FakeController, most: usize) {
     let begun = Instant::now();
     let error = directory(&[&controller]).find(&alice()).await.unwrap_err();
-    assert_eq!((error.reason, error.retry), (DirectoryReason::Unreachable, Retry::Safe), "{name}");
+    assert_eq!((error.reason, error.retry), (DirectoryErrorKind::Unreachable, RetrySafety::Safe), "{name}");
     assert_eq!(error.dc, controller.dc(), "{name}");
     let second = FakeController::honest().await;
     let found = directory(&[&controller, &second]).find(&alice()).await;
-    let Ok(Found::One(record)) = &found else { panic!("{name}: {found:?}") };
+    let Ok(UserLookup::One(record)) = &found else { panic!("{name}: {found:?}") };
     assert_eq!(record.user.dc, second.dc(), "{name}");
     assert!(begun.elapsed() < 2 * DEADLINE, "{name}: {:?}", begun.elapsed());
     assert!(controller.sent() < most, "{name}: {} bytes", controller.sent());
@@ -121,8 +123,8 @@ async fn a_page_of_a_list_is_not_read_to_its_end_when_it_takes_too_much_memory()
         entry(asked.id, PERSON, &[("objectGUID", &[7; 16]), ("sAMAccountName", &account)])
     };
     let controller = hostile(move |asked| vec![Act::Flood(heavy(asked))]).await;
-    let listed = directory(&[&controller]).list(&Listing::default()).await.map(drop);
-    assert_eq!(listed.unwrap_err().reason, DirectoryReason::Unreachable);
+    let listed = directory(&[&controller]).list(&UserFilter::default()).await.map(drop);
+    assert_eq!(listed.unwrap_err().reason, DirectoryErrorKind::Unreachable);
     assert!(controller.sent() < 16 * EACH, "{} bytes", controller.sent());
 }
 
@@ -135,7 +137,7 @@ async fn an_endless_list_of_empty_pages_ends_with_an_error() {
         _ => vec![Act::Close],
     });
     let empty = empty.await;
-    let mut list = directory(&[&empty]).list(&Listing::default()).await.unwrap();
+    let mut list = directory(&[&empty]).list(&UserFilter::default()).await.unwrap();
     let error = loop {
         match list.next().await {
             Ok(page) => assert_eq!(page, Some(Vec::new())),
@@ -165,7 +167,7 @@ async fn a_referral_is_an_answer_and_is_not_followed() {
     let at_the_end = url.clone();
     let refers = hostile(move |asked| vec![Act::Send(result(asked.id, 0x65, 10, Some(&at_the_end)))]).await;
     let error = directory(&[&refers]).find(&alice()).await.unwrap_err();
-    assert_eq!((error.reason, error.ad_code), (DirectoryReason::Refused, Some(10)));
+    assert_eq!((error.reason, error.ad_code), (DirectoryErrorKind::Refused, Some(10)));
 
     let beside = hostile(move |asked| {
         let reference = message(asked.id, element(0x73, &[text(&url)]));
@@ -188,7 +190,7 @@ async fn a_controller_that_is_busy_or_stopping_is_skipped_for_changes_too() {
         let busy = busy.await;
         let second = FakeController::honest().await;
         let error = directory(&[&busy]).find(&alice()).await.unwrap_err();
-        let expected = (DirectoryReason::Refused, Some(u32::from(code)), Retry::Safe);
+        let expected = (DirectoryErrorKind::Refused, Some(u32::from(code)), RetrySafety::Safe);
         assert_eq!((error.reason, error.ad_code, error.retry), expected);
         let directory = directory(&[&busy, &second]);
         let mut alice = one(directory.as_ref(), "alice").await.user;
@@ -205,7 +207,7 @@ async fn attributes_with_malformed_values_are_an_error() {
         vec![Act::Send([entry(asked.id, PERSON, &strange), result(asked.id, 0x65, 0, None)].concat())]
     });
     let error = directory(&[&strange.await]).find(&alice()).await.unwrap_err();
-    assert_eq!((error.reason, error.retry), (DirectoryReason::AccessDenied, Retry::Pointless));
+    assert_eq!((error.reason, error.retry), (DirectoryErrorKind::AccessDenied, RetrySafety::Pointless));
 }
 
 #[tokio::test(start_paused = true)]
@@ -221,7 +223,7 @@ async fn a_change_that_is_answered_with_nonsense_may_have_happened() {
         let directory = directory(&[&controller, &second]);
         let alice = one(directory.as_ref(), "alice").await.user;
         let error = directory.reset_password(&alice, &password("New-Harbor-1"), PLAIN).await.unwrap_err();
-        assert_eq!((error.reason, error.retry), (DirectoryReason::NoAnswer, Retry::Unknown));
+        assert_eq!((error.reason, error.retry), (DirectoryErrorKind::NoResponse, RetrySafety::Unknown));
     }
 }
 
@@ -233,7 +235,7 @@ async fn many_slow_answers_have_one_deadline() {
     let groups = vec![dn("CN=a,DC=corp"); 20];
     let begun = Instant::now();
     let error = directory.belonging(&user, &groups, &[]).await.unwrap_err();
-    assert_eq!(error.reason, DirectoryReason::Unreachable);
+    assert_eq!(error.reason, DirectoryErrorKind::Unreachable);
     assert!(begun.elapsed() < DEADLINE, "{:?}", begun.elapsed());
 }
 
@@ -292,7 +294,7 @@ async fn a_reset_carries_policy_hints_where_they_are_offered_and_their_refusal_i
     let directory = directory(&[&refuses]);
     let alice = one(directory.as_ref(), "alice").await.user;
     let error = directory.reset_password(&alice, &password("New-Harbor-1"), PLAIN).await.unwrap_err();
-    assert_eq!((error.reason, error.ad_code), (DirectoryReason::Refused, Some(12)));
+    assert_eq!((error.reason, error.ad_code), (DirectoryErrorKind::Refused, Some(12)));
     directory
         .change_password(&alice, &password("Old-Harbor-1"), &password("New-Harbor-1"))
         .await

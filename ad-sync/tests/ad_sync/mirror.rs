@@ -4,14 +4,15 @@
 mod points;
 
 use async_trait::async_trait;
-use passquorum_ad_sync::mirror::{Containers, Mirror, MirrorStatus, Timing};
+use passquorum_ad_sync::mirror::{ContainerProvider, MirrorStatus, MirrorTask, MirrorTiming};
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::ports::{
-    Clock, ConnectionPoints, Container, ContainerError, DirectoryError, DirectoryReason, Fence, Held,
-    LeaderRead, LeaderReads, Leadership, Mark, PointsError, ReadError, Retry,
+    ChangeMarker, Clock, ConnectionPoints, ContainerContent, ContainerError, DirectoryError,
+    DirectoryErrorKind, Fence, LeaderRead, LeaderReads, Leadership, PointsError, ReadError, RetrySafety,
+    StorageContainer,
 };
-use passquorum_domain::projections::mirror::Projection;
-use passquorum_domain::state::State;
+use passquorum_domain::projections::mirror::MirrorDocument;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command, CreateRealm, NewNode};
 use passquorum_domain::state::instance::KeyWrap;
@@ -31,7 +32,7 @@ use tokio::time::Instant;
 
 const NODE: NodeId = NodeId(1);
 const OTHER: NodeId = NodeId(2);
-const TIMING: Timing = Timing {
+const TIMING: MirrorTiming = MirrorTiming {
     retry_min: Duration::from_secs(1),
     retry_max: Duration::from_secs(4),
     poll: Duration::from_secs(7),
@@ -46,7 +47,7 @@ enum Turn {
 
 #[derive(Default)]
 struct FakeContainer {
-    held: Mutex<Option<Held>>,
+    held: Mutex<Option<ContainerContent>>,
     writes: Mutex<Vec<Fence>>,
     calls: Mutex<Vec<Instant>>,
     turns: Mutex<VecDeque<Turn>>,
@@ -62,24 +63,24 @@ impl FakeContainer {
             Some(Turn::Fail) => Err(ContainerError::Unreachable(DirectoryError {
                 dc: "dc".to_owned(),
                 operation: "read container",
-                reason: DirectoryReason::Unreachable,
+                reason: DirectoryErrorKind::Unreachable,
                 ad_code: None,
-                retry: Retry::Safe,
+                retry: RetrySafety::Safe,
             })),
         }
     }
 }
 
 #[async_trait]
-impl Container for FakeContainer {
-    async fn read(&self) -> Result<Option<Held>, ContainerError> {
+impl StorageContainer for FakeContainer {
+    async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
         self.turn().await?;
         Ok(self.held.lock().unwrap().clone())
     }
 
-    async fn mark(&self) -> Result<Mark, ContainerError> {
+    async fn mark(&self) -> Result<ChangeMarker, ContainerError> {
         let held = self.held.lock().unwrap();
-        Ok(Mark::of(&held.as_ref().map(|held| (held.fence, held.document.as_bytes()))))
+        Ok(ChangeMarker::of(&held.as_ref().map(|held| (held.fence, held.document.as_bytes()))))
     }
 
     async fn remove(&self) -> Result<(), ContainerError> {
@@ -94,7 +95,7 @@ impl Container for FakeContainer {
         if held.as_ref().map(|held| held.fence) != seen {
             return Err(ContainerError::Changed);
         }
-        *held = Some(Held { fence, document: document.clone() });
+        *held = Some(ContainerContent { fence, document: document.clone() });
         self.writes.lock().unwrap().push(fence);
         Ok(())
     }
@@ -111,12 +112,12 @@ impl Clock for PausedClock {
 
 struct Always(Arc<FakeContainer>, Arc<FakePoints>);
 
-impl Containers for Always {
-    fn container(&self, _: &State) -> Result<Option<Arc<dyn Container>>, ContainerError> {
+impl ContainerProvider for Always {
+    fn container(&self, _: &RealmState) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
         Ok(Some(Arc::clone(&self.0) as _))
     }
 
-    fn points(&self, _: &State) -> Result<Option<Arc<dyn ConnectionPoints>>, PointsError> {
+    fn points(&self, _: &RealmState) -> Result<Option<Arc<dyn ConnectionPoints>>, PointsError> {
         Ok(Some(Arc::clone(&self.1) as _))
     }
 }
@@ -124,7 +125,7 @@ impl Containers for Always {
 /// The fake cluster.
 struct Realm {
     leadership: watch::Sender<Leadership>,
-    states: watch::Sender<Arc<State>>,
+    states: watch::Sender<Arc<RealmState>>,
     index: Arc<AtomicU64>,
     quorum: watch::Sender<bool>,
 }
@@ -132,7 +133,7 @@ struct Realm {
 /// The reads of the node on the fake cluster.
 struct Reads {
     leadership: watch::Receiver<Leadership>,
-    states: watch::Receiver<Arc<State>>,
+    states: watch::Receiver<Arc<RealmState>>,
     index: Arc<AtomicU64>,
     quorum: watch::Receiver<bool>,
 }
@@ -173,7 +174,7 @@ impl Realm {
             detail: None,
             action,
         };
-        let mut state = State::clone(&self.states.borrow());
+        let mut state = RealmState::clone(&self.states.borrow());
         state.apply(command).outcome.unwrap();
         self.states.send_replace(Arc::new(state));
     }
@@ -186,7 +187,7 @@ impl Realm {
     }
 
     fn document(&self) -> Blob {
-        Projection::of(&self.states.borrow(), NODE).unwrap().to_document()
+        MirrorDocument::of(&self.states.borrow(), NODE).unwrap().to_document()
     }
 }
 
@@ -212,7 +213,7 @@ impl World {
         let points = Arc::new(FakePoints::default());
         let (status_sender, status) = watch::channel(MirrorStatus::Waiting);
         let (points_sender, published) = watch::channel(MirrorStatus::Waiting);
-        let mirror = Mirror {
+        let mirror = MirrorTask {
             node: NODE,
             leadership: realm.leadership.subscribe(),
             states: realm.states.subscribe(),
@@ -235,7 +236,7 @@ impl World {
         let fence = Fence { term, index };
         self.until(|status| *status == MirrorStatus::Current { fence }).await;
         let held = self.container.held.lock().unwrap().clone().unwrap();
-        assert_eq!(held, Held { fence, document: self.realm.document() });
+        assert_eq!(held, ContainerContent { fence, document: self.realm.document() });
     }
 
     async fn until_published(&mut self, term: u64) {
@@ -338,7 +339,8 @@ async fn a_lost_leadership_ends_a_write_that_hangs() {
 async fn a_higher_fence_makes_this_node_step_back() {
     let mut world = World::start();
     let found = Fence { term: 9, index: 1 };
-    *world.container.held.lock().unwrap() = Some(Held { fence: found, document: Blob::from(&b"newer"[..]) });
+    *world.container.held.lock().unwrap() =
+        Some(ContainerContent { fence: found, document: Blob::from(&b"newer"[..]) });
     world.realm.lead(NODE, 2);
     world.until(|status| *status == MirrorStatus::SteppedBack { found }).await;
     world.realm.rename("not to be seen");

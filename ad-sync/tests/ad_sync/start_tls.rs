@@ -3,7 +3,7 @@
 use crate::connections::{BASE, open, settings};
 use crate::fake_controller::result;
 use passquorum_domain::directory::DirectoryKind;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::ports::DirectoryErrorKind;
 use std::net::Ipv4Addr;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpListener;
@@ -22,6 +22,6 @@ async fn a_server_that_refuses_start_tls_gets_no_password() {
         received
     };
     let (checked, received) = tokio::join!(directory.check(), refusing);
-    assert_eq!(checked.unwrap_err().reason, DirectoryReason::NoStartTls);
+    assert_eq!(checked.unwrap_err().reason, DirectoryErrorKind::NoStartTls);
     assert_eq!(received, b"\x30\x1d\x02\x01\x01\x77\x18\x80\x161.3.6.1.4.1.1466.20037");
 }

@@ -6,8 +6,8 @@ use crate::ldaps::open;
 use crate::people::{CONNECTION, dn, one, password};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{LoginName, ObjectGuid, UserRef};
-use passquorum_domain::policy::scope::Belonging;
-use passquorum_domain::ports::{CheckOutcome, DirectoryReason, Found, ResetOptions, Retry};
+use passquorum_domain::policy::scope::ScopeMemberships;
+use passquorum_domain::ports::{CheckOutcome, DirectoryErrorKind, ResetOptions, RetrySafety, UserLookup};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::sealed::Sealed;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
@@ -47,11 +47,11 @@ async fn a_read_only_controller_is_skipped() {
         let says_so = capability.ends_with("1920");
         assert_eq!(one(both.as_ref(), "alice").await.user.dc == writable.dc(), says_so, "{capability}");
         let checks = both.check_each().await;
-        assert_eq!(checks[0].outcome != CheckOutcome::Serves, says_so, "{checks:?}");
-        assert_eq!(checks[1].outcome, CheckOutcome::Serves);
+        assert_eq!(checks[0].outcome != CheckOutcome::Healthy, says_so, "{checks:?}");
+        assert_eq!(checks[1].outcome, CheckOutcome::Healthy);
 
         let error = directory(&[&read_only]).unlock(&alice(&read_only)).await.unwrap_err();
-        assert_eq!((error.reason, error.retry), (DirectoryReason::ReadOnly, Retry::Safe));
+        assert_eq!((error.reason, error.retry), (DirectoryErrorKind::ReadOnly, RetrySafety::Safe));
     }
 }
 
@@ -72,7 +72,7 @@ async fn a_user_whose_password_never_expires_need_not_change_it() {
         let alice = one(directory.as_ref(), "alice").await;
         assert_eq!(alice.status.must_change_password, !never, "{control}");
         let outcome = directory.set_must_change(&alice.user).await.map_err(|error| error.reason);
-        assert_eq!(outcome, if never { Err(DirectoryReason::NeverDemanded) } else { Ok(()) }, "{control}");
+        assert_eq!(outcome, if never { Err(DirectoryErrorKind::NeverDemanded) } else { Ok(()) }, "{control}");
     }
 }
 
@@ -152,7 +152,7 @@ async fn a_direct_member_is_recognised_although_member_of_is_not_readable() {
     let directory = directory(&[&hides]);
     let alice = one(directory.as_ref(), "alice").await;
     let belonging = directory.belonging(&alice, &[dn(OTHERS), dn(STAFF)], &[]).await.unwrap();
-    assert_eq!(belonging, Belonging { to: vec![dn(STAFF)], ..Belonging::default() });
+    assert_eq!(belonging, ScopeMemberships { to: vec![dn(STAFF)], ..ScopeMemberships::default() });
     assert_eq!(looks.load(Ordering::SeqCst), 2, "one search for each level");
 }
 
@@ -179,7 +179,7 @@ async fn groups_and_protection_take_one_round_trip() {
     let directory = directory(&[&controller]);
     let alice = one(directory.as_ref(), "alice").await;
     let belonging = directory.belonging(&alice, &[dn(STAFF)], &[dn(SALES)]).await.unwrap();
-    assert_eq!(belonging, Belonging { is_protected: true, ..Belonging::default() });
+    assert_eq!(belonging, ScopeMemberships { is_protected: true, ..ScopeMemberships::default() });
 }
 
 /// A server with only old cipher suites answers with an alert. Windows closes the connection instead.
@@ -210,7 +210,7 @@ async fn a_controller_without_usable_tls_has_another_error_than_an_unreachable_o
         };
         let alone = LdapsSettings { servers: settings.servers[..1].to_vec(), ..settings.clone() };
         let error = open(&alone, "Svc-Passw0rd-1").check().await.unwrap_err();
-        assert_eq!((error.reason, error.retry), (DirectoryReason::NoTls, Retry::Safe), "{answer:?}");
+        assert_eq!((error.reason, error.retry), (DirectoryErrorKind::NoTls, RetrySafety::Safe), "{answer:?}");
         assert!(error.to_string().contains("TLS"), "{error}");
         open(&settings, "Svc-Passw0rd-1").check().await.unwrap();
     }
@@ -235,7 +235,7 @@ async fn too_many_users_with_one_name_are_no_outage() {
     });
     let samba = samba.await;
     let name = LoginName::parse("info@corp.example.test").unwrap();
-    assert_eq!(directory(&[&samba]).find(&name).await, Ok(Found::Several));
+    assert_eq!(directory(&[&samba]).find(&name).await, Ok(UserLookup::Ambiguous));
 }
 
 /// No document says that a controller accepts a removal and an addition in one modification of this attribute.

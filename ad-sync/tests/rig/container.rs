@@ -7,10 +7,12 @@ use crate::people::{CONNECTION, dn};
 use crate::relay::Relay;
 use crate::samba::settings;
 use async_trait::async_trait;
-use passquorum_ad_sync::conformance::container::{OutsideEditor, Parties, verify};
+use passquorum_ad_sync::conformance::container::{ContainerFixture, ExternalEditor, verify};
 use passquorum_ad_sync::container;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::{Container, ContainerError, DirectoryReason, Fence, Held};
+use passquorum_domain::ports::{
+    ContainerContent, ContainerError, DirectoryErrorKind, Fence, StorageContainer,
+};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::RealmId;
 use std::net::{Ipv4Addr, SocketAddr};
@@ -26,7 +28,7 @@ fn name() -> DistinguishedName {
 
 /// The domain's administrator.
 #[async_trait]
-impl OutsideEditor for DomainController {
+impl ExternalEditor for DomainController {
     async fn replace_document(&self, document: &[u8]) {
         let text = std::str::from_utf8(document).unwrap();
         let dn = name();
@@ -40,7 +42,7 @@ impl OutsideEditor for DomainController {
     }
 }
 
-fn open(samba: &DomainController, realm: RealmId, url: &str) -> Arc<dyn Container> {
+fn open(samba: &DomainController, realm: RealmId, url: &str) -> Arc<dyn StorageContainer> {
     container::open(realm, CONNECTION, &settings(samba, &[url]), names(), SERVICE_PASSWORD.into(), &name())
         .unwrap()
 }
@@ -51,8 +53,12 @@ async fn a_real_domain_controllers_container_conforms() {
     let one = open(&samba, REALM, &samba.url());
     let other = open(&samba, REALM, &samba.url());
     let stranger = open(&samba, OTHER_REALM, &samba.url());
-    let parties =
-        Parties { one: one.as_ref(), other: other.as_ref(), stranger: stranger.as_ref(), editor: &samba };
+    let parties = ContainerFixture {
+        one: one.as_ref(),
+        other: other.as_ref(),
+        stranger: stranger.as_ref(),
+        editor: &samba,
+    };
     verify(&parties).await.unwrap();
     a_write_that_is_held_up_until_a_newer_leader_has_written_changes_nothing(&samba).await;
     a_write_without_an_answer_is_unknown_and_a_repetition_is_harmless(&samba).await;
@@ -82,7 +88,7 @@ async fn a_write_that_is_held_up_until_a_newer_leader_has_written_changes_nothin
     new.swap(seen, fence(301, 1), &document("new")).await.unwrap();
     relay.let_requests_go();
     assert_eq!(late.await.unwrap(), Err(ContainerError::Changed));
-    let expected = Held { fence: fence(301, 1), document: document("new") };
+    let expected = ContainerContent { fence: fence(301, 1), document: document("new") };
     assert_eq!(new.read().await.unwrap(), Some(expected));
 }
 
@@ -106,7 +112,7 @@ async fn a_large_document_is_read_back_whole_and_a_damaged_one_as_empty(samba: &
     container.swap(seen, fence(400, 1), &large).await.unwrap();
     let held = container.read().await.unwrap();
     assert!(
-        held == Some(Held { fence: fence(400, 1), document: large.clone() }),
+        held == Some(ContainerContent { fence: fence(400, 1), document: large.clone() }),
         "a megabyte is read back changed"
     );
     // Deletes one of the pieces, as an administrator might by hand.
@@ -116,7 +122,7 @@ async fn a_large_document_is_read_back_whole_and_a_damaged_one_as_empty(samba: &
     let ldif =
         format!("dn: {}\nchangetype: modify\ndelete: {attribute}\n{attribute}:: {}\n", name(), pieces[5]);
     samba.modify(&ldif).await;
-    let torn = Held { fence: fence(400, 1), document: document("") };
+    let torn = ContainerContent { fence: fence(400, 1), document: document("") };
     assert_eq!(container.read().await.unwrap(), Some(torn));
     container.swap(Some(fence(400, 1)), fence(400, 2), &large).await.unwrap();
     assert!(container.read().await.unwrap().is_some_and(|held| held.document == large));
@@ -125,7 +131,7 @@ async fn a_large_document_is_read_back_whole_and_a_damaged_one_as_empty(samba: &
     assert_eq!(values, ["small again"]);
     let huge = document(&"x".repeat(9 << 20));
     let outcome = container.swap(Some(fence(400, 3)), fence(400, 4), &huge).await;
-    let too_large = |error: &ContainerError| matches!(error, ContainerError::Refused(error) if error.reason == DirectoryReason::TooLarge);
+    let too_large = |error: &ContainerError| matches!(error, ContainerError::Refused(error) if error.reason == DirectoryErrorKind::TooLarge);
     assert!(outcome.as_ref().is_err_and(too_large), "{outcome:?}");
 }
 
@@ -169,6 +175,6 @@ async fn an_account_without_the_right_is_denied(samba: &DomainController) {
     let container =
         container::open(REALM, CONNECTION, &settings, names(), SERVICE_PASSWORD.into(), &nowhere).unwrap();
     let outcome = container.swap(None, fence(1, 1), &document("x")).await;
-    let missing = |outcome| matches!(outcome, Err(ContainerError::Refused(error)) if error.reason == DirectoryReason::NotFound);
+    let missing = |outcome| matches!(outcome, Err(ContainerError::Refused(error)) if error.reason == DirectoryErrorKind::NotFound);
     assert!(missing(outcome.clone()), "{outcome:?}");
 }

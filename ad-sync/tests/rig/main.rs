@@ -10,10 +10,10 @@ mod operator_search;
 #[path = "../shared/people.rs"]
 mod people;
 
+mod connection_points;
 mod container;
 mod domain_controller;
 mod ldap_server;
-mod points;
 mod privileges;
 mod relay;
 mod results;

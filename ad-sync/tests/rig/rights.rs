@@ -9,7 +9,7 @@ use crate::samba::settings;
 use passquorum_ad_sync::{ProfileAttributes, conformance, ldaps};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::{AdSite, LoginName};
-use passquorum_domain::ports::{Directory, RightStatus, RightsAsked, RightsReport};
+use passquorum_domain::ports::{Directory, RightStatus, RightsQuery, RightsReport};
 use passquorum_domain::types::ids::RealmId;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
@@ -38,8 +38,8 @@ fn pushing(samba: &DomainController) -> Arc<dyn Directory> {
     open(&settings, PASSWORD)
 }
 
-fn asked() -> RightsAsked {
-    RightsAsked {
+fn asked() -> RightsQuery {
+    RightsQuery {
         below: vec![dn(&format!("OU=People,{BASE}")), dn(&format!("{ODD},{BASE}"))],
         users: vec![LoginName::parse("alice").unwrap()],
         containers: vec![dn(&format!("OU=Svc,{BASE}"))],
@@ -145,11 +145,11 @@ async fn the_script_grants_what_was_missing_and_no_more() {
     assert!(unseen(&after) && after.protected.is_empty(), "{after:?}");
     a_short_attribute_and_the_global_catalog_are_reported(&samba).await;
     // In an OU without a delegation the account has none of the rights.
-    let outside = RightsAsked { below: vec![dn(&format!("OU=Outside,{BASE}"))], ..RightsAsked::default() };
+    let outside = RightsQuery { below: vec![dn(&format!("OU=Outside,{BASE}"))], ..RightsQuery::default() };
     let outside = directory.rights(&outside).await.unwrap().unwrap();
     assert_eq!(with(&outside, RightStatus::Missing).len(), 5, "{outside:?}");
 
-    let nowhere = RightsAsked { below: vec![dn(&format!("OU=Nobody,{BASE}"))], ..RightsAsked::default() };
+    let nowhere = RightsQuery { below: vec![dn(&format!("OU=Nobody,{BASE}"))], ..RightsQuery::default() };
     let nowhere = directory.rights(&nowhere).await.unwrap().unwrap();
     assert!(
         !nowhere.is_complete() && nowhere.warnings.len() == 1,

@@ -7,10 +7,11 @@ use crate::operator_search::{PEOPLE, finds_by_department_and_number};
 use crate::people::{CONNECTION, Layout, dn, fixture, one, password};
 use passquorum_ad_sync::{ProfileAttributes, conformance, discovery, ldaps};
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::directory::{Address, LoginName, PersonQuery, RulesSource, UserRef};
-use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, ProfileValue};
+use passquorum_domain::directory::{ControllerAddress, LoginName, PersonQuery, RulesSource, UserRef};
+use passquorum_domain::policy::profile::{AttributeVersion, DirectoryProfile, ProfileValue};
 use passquorum_domain::ports::{
-    BarredReason, Directory, DirectoryError, DirectoryReason, Found, HavingProfile, Listing, PasswordCheck,
+    BarredReason, Directory, DirectoryError, DirectoryErrorKind, PasswordCheck, ProfileFilter, UserFilter,
+    UserLookup,
 };
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::sealed::Sealed;
@@ -76,7 +77,7 @@ async fn nothing_typed_is_filter_syntax(directory: &dyn Directory) {
     for name in typed {
         // A name that does not parse never reaches the directory.
         if let Ok(name) = LoginName::parse(name) {
-            assert_eq!(directory.find(&name).await.unwrap(), Found::Nobody, "{name}");
+            assert_eq!(directory.find(&name).await.unwrap(), UserLookup::NotFound, "{name}");
         }
     }
     let alice = one(directory, "alice").await;
@@ -92,7 +93,10 @@ async fn a_foreign_value_is_never_overwritten(samba: &DomainController, director
     let frank = one(directory, "frank").await.user;
     let profile = Blob::from(vec![1, 2, 3]).into();
     let held = |value| {
-        HeldProfile::in_one(value, AttributeVersion { attribute: "comment".to_owned(), version: Some(0) })
+        DirectoryProfile::in_one(
+            value,
+            AttributeVersion { attribute: "comment".to_owned(), version: Some(0) },
+        )
     };
     let outcomes = [
         directory.read_profile(&frank).await.map(|_| ()),
@@ -100,7 +104,7 @@ async fn a_foreign_value_is_never_overwritten(samba: &DomainController, director
         directory.write_profile(&frank, &held(Some(profile.clone())), None).await,
     ];
     for outcome in outcomes {
-        assert_eq!(outcome.unwrap_err().reason, DirectoryReason::ForeignValue);
+        assert_eq!(outcome.unwrap_err().reason, DirectoryErrorKind::ForeignValue);
     }
     assert_eq!(samba.attribute("frank", "comment").await, ["a note"]);
 }
@@ -119,7 +123,7 @@ impl Profiles<'_> {
         expected: Option<&ProfileValue>,
         new: Option<&ProfileValue>,
     ) -> Result<(), DirectoryError> {
-        let held = HeldProfile { value: expected.cloned(), ..self.0.read_profile(self.1).await? };
+        let held = DirectoryProfile { value: expected.cloned(), ..self.0.read_profile(self.1).await? };
         self.0.write_profile(self.1, &held, new).await
     }
 }
@@ -142,13 +146,13 @@ async fn a_profile_moves_to_another_attribute_and_stays_readable(
     before.write(None, Some(&first)).await.unwrap();
     assert_eq!(after.value().await, Some(first.clone()), "it is not moved yet");
     let unmoved = || async {
-        let listing = Listing { profile: HavingProfile::InFormerAttribute, ..Listing::default() };
+        let listing = UserFilter { profile: ProfileFilter::InFormerAttribute, ..UserFilter::default() };
         let listed = after.0.list(&listing).await.unwrap().next().await.unwrap().unwrap();
         listed.into_iter().map(|listed| listed.account).collect::<Vec<_>>()
     };
     assert_eq!(unmoved().await, ["bob"]);
     let stale = after.write(None, Some(&second)).await.unwrap_err();
-    assert_eq!(stale.reason, DirectoryReason::Changed);
+    assert_eq!(stale.reason, DirectoryErrorKind::Changed);
 
     // Writing the same profile again moves it.
     after.write(Some(&first), Some(&first)).await.unwrap();
@@ -179,7 +183,7 @@ async fn a_long_list_comes_in_pages_and_has_everyone_once(
 ) {
     let crowd = format!("OU=Crowd,{BASE}");
     samba.crowd(1100).await;
-    let listing = Listing { below: Some(dn(&crowd)), ..Listing::default() };
+    let listing = UserFilter { below: Some(dn(&crowd)), ..UserFilter::default() };
     let mut pages = directory.list(&listing).await.unwrap();
     let mut sizes = Vec::new();
     let mut accounts = BTreeSet::new();
@@ -191,7 +195,7 @@ async fn a_long_list_comes_in_pages_and_has_everyone_once(
 
     let part = LdapsSettings { base: dn(&format!("OU=People,{BASE}")), ..settings(samba, &[&samba.url()]) };
     let outside = open(&part, SERVICE_PASSWORD).list(&listing).await.map(drop).unwrap_err();
-    assert_eq!(outside.reason, DirectoryReason::NotFound, "it is not below the connection's base");
+    assert_eq!(outside.reason, DirectoryErrorKind::NotFound, "it is not below the connection's base");
 }
 
 async fn a_password_expires_by_the_domains_rules_or_the_pso(
@@ -204,7 +208,7 @@ async fn a_password_expires_by_the_domains_rules_or_the_pso(
         let mut ends = Vec::new();
         for name in ["grace", "erin"] {
             let below = Some(one(directory, name).await.dn);
-            let listing = Listing { below, expiry: true, ..Listing::default() };
+            let listing = UserFilter { below, expiry: true, ..UserFilter::default() };
             let page = directory.list(&listing).await.unwrap().next().await.unwrap().unwrap();
             assert!(page[0].created.is_some());
             ends.push(page[0].password_expires);
@@ -260,7 +264,7 @@ async fn a_pso_that_the_account_may_not_read_is_reported(samba: &DomainControlle
 #[tokio::test]
 async fn a_controller_tells_its_domain_and_certificate_without_a_bind() {
     let samba = DomainController::start(Ipv4Addr::new(127, 0, 0, 78)).await;
-    let address = Address::parse(&samba.url()).unwrap();
+    let address = ControllerAddress::parse(&samba.url()).unwrap();
     let found = discovery::discover(&names(), &address).await.unwrap();
     assert_eq!((found.base, found.is_in_dns), (dn(BASE), false));
     assert_eq!((&found.controllers[0].address, found.controllers[0].chain.len()), (&address, 1));

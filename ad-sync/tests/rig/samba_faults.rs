@@ -9,7 +9,7 @@ use crate::samba::settings;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::{
-    CheckOutcome, Directory, DirectoryReason, PasswordCheck, ResetOptions, Retry,
+    CheckOutcome, Directory, DirectoryErrorKind, PasswordCheck, ResetOptions, RetrySafety,
 };
 use std::net::{Ipv4Addr, SocketAddr};
 
@@ -19,7 +19,7 @@ const DEAD: &str = "ldaps://127.0.0.42:9";
 const DEAD_TOO: &str = "ldaps://127.0.0.42:10";
 const PLAIN: ResetOptions = ResetOptions { unlock: false, must_change: false };
 
-async fn find_alice(directory: &dyn Directory) -> (DirectoryReason, Retry) {
+async fn find_alice(directory: &dyn Directory) -> (DirectoryErrorKind, RetrySafety) {
     let error = directory.find(&LoginName::parse("alice").unwrap()).await.unwrap_err();
     (error.reason, error.retry)
 }
@@ -43,15 +43,15 @@ async fn a_certificate_of_another_authority_is_refused(samba: &DomainController)
     let authorities = parameters.self_signed(&key).unwrap().pem();
     let foreign = LdapsSettings { authorities, ..settings(samba, &[&samba.url()]) };
     let directory = open(&foreign, SERVICE_PASSWORD);
-    let untrusted = (DirectoryReason::UntrustedCertificate, Retry::Pointless);
+    let untrusted = (DirectoryErrorKind::UntrustedCertificate, RetrySafety::Pointless);
     assert_eq!(find_alice(directory.as_ref()).await, untrusted);
-    assert_eq!(directory.check().await.unwrap_err().reason, DirectoryReason::UntrustedCertificate);
+    assert_eq!(directory.check().await.unwrap_err().reason, DirectoryErrorKind::UntrustedCertificate);
 }
 
 async fn a_certificate_for_another_host_is_refused(samba: &DomainController) {
     let relay = Relay::start(Ipv4Addr::LOCALHOST, SocketAddr::from((ADDRESS, 636))).await;
     let directory = open(&settings(samba, &[&relay.url()]), SERVICE_PASSWORD);
-    assert_eq!(find_alice(directory.as_ref()).await.0, DirectoryReason::CertificateOfOther);
+    assert_eq!(find_alice(directory.as_ref()).await.0, DirectoryErrorKind::CertificateNameMismatch);
 }
 
 async fn a_wrong_bind_password_is_reported_and_does_not_lock_the_account(samba: &DomainController) {
@@ -59,23 +59,23 @@ async fn a_wrong_bind_password_is_reported_and_does_not_lock_the_account(samba: 
     // This is more often than the domain's lockout threshold.
     for _ in 0..8 {
         let error = directory.find(&LoginName::parse("alice").unwrap()).await.unwrap_err();
-        assert_eq!((error.reason, error.retry), (DirectoryReason::BindRefused, Retry::Pointless));
+        assert_eq!((error.reason, error.retry), (DirectoryErrorKind::BindRefused, RetrySafety::Pointless));
         assert_eq!(error.ad_code, Some(0x52E));
     }
     assert!(samba.bind_works(SERVICE_ACCOUNT, SERVICE_PASSWORD).await);
     let checks =
         open(&settings(samba, &[DEAD, &samba.url(), DEAD_TOO]), "Not-The-Password-1").check_each().await;
     let outcomes: Vec<_> = checks.into_iter().map(|check| check.outcome).collect();
-    let [CheckOutcome::Fails(dead), CheckOutcome::Fails(refused), CheckOutcome::NotAsked] = &outcomes[..]
+    let [CheckOutcome::Failed(dead), CheckOutcome::Failed(refused), CheckOutcome::Skipped] = &outcomes[..]
     else {
         panic!("{outcomes:?}")
     };
     let reasons = (dead.reason, refused.reason);
-    assert_eq!(reasons, (DirectoryReason::Unreachable, DirectoryReason::BindRefused));
+    assert_eq!(reasons, (DirectoryErrorKind::Unreachable, DirectoryErrorKind::BindRefused));
     let checks = open(&settings(samba, &[DEAD, &samba.url()]), SERVICE_PASSWORD).check_each().await;
-    assert_eq!(checks[1].outcome, CheckOutcome::Serves);
+    assert_eq!(checks[1].outcome, CheckOutcome::Healthy);
     let without = open(&settings(samba, &[&samba.url()]), "");
-    assert_eq!(find_alice(without.as_ref()).await.0, DirectoryReason::BindRefused);
+    assert_eq!(find_alice(without.as_ref()).await.0, DirectoryErrorKind::BindRefused);
 }
 
 async fn the_next_controller_serves_when_the_first_is_dead(samba: &DomainController) {
@@ -98,7 +98,7 @@ async fn an_answer_that_does_not_come_is_unknown(samba: &DomainController) {
     relay.swallow_answers();
     let new = password("Unheard-Harbor-1");
     let error = directory.reset_password(&dave.user, &new, PLAIN).await.unwrap_err();
-    assert_eq!((error.reason, error.retry), (DirectoryReason::NoAnswer, Retry::Unknown));
+    assert_eq!((error.reason, error.retry), (DirectoryErrorKind::NoResponse, RetrySafety::Unknown));
     assert_eq!(error.dc, dave.user.dc);
     // The reset succeeded, so it must not be reported as failed.
     assert!(samba.bind_works("dave", new.expose()).await);
@@ -110,7 +110,7 @@ async fn a_controller_that_stops_is_unreachable_and_served_again_when_back(samba
     let directory = open(&settings(samba, &[&samba.url()]), SERVICE_PASSWORD);
     let bob = one(directory.as_ref(), "bob").await;
     samba.stop().await;
-    let unreachable = (DirectoryReason::Unreachable, Retry::Safe);
+    let unreachable = (DirectoryErrorKind::Unreachable, RetrySafety::Safe);
     assert_eq!(find_alice(directory.as_ref()).await, unreachable);
     let new = password("Third-Harbor-1");
     let error = directory.reset_password(&bob.user, &new, PLAIN).await.unwrap_err();

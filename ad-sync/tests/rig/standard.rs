@@ -5,13 +5,13 @@ use crate::domain_controller::ADMINISTRATOR;
 use crate::ldap_server::{LdapServer, person};
 use crate::ldaps::names;
 use crate::people::{dn, first_password, one, password};
-use passquorum_ad_sync::conformance::{self, Fixture};
+use passquorum_ad_sync::conformance::{self, DirectoryFixture};
 use passquorum_ad_sync::discovery::discover;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::config::connected_systems::IdentifyingAttribute;
-use passquorum_domain::directory::{Address, DirectoryKind, DomainPasswordRules, RulesSource};
+use passquorum_domain::directory::{ControllerAddress, DirectoryKind, DomainPasswordRules, RulesSource};
 use passquorum_domain::ports::{
-    BarredReason, BrokenRule, Directory, DirectoryReason, Listing, PasswordCheck, ResetOptions,
+    BarredReason, Directory, DirectoryErrorKind, PasswordCheck, PasswordRuleError, ResetOptions, UserFilter,
 };
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::time::Span;
@@ -55,7 +55,7 @@ on_both! {
 async fn a_real_server_conforms(server: &LdapServer) {
     let before = open(&server.settings());
     let asked = before.rights(&Default::default()).await;
-    assert_eq!(asked.unwrap_err().reason, DirectoryReason::NoSuchBase, "without rights it sees nothing");
+    assert_eq!(asked.unwrap_err().reason, DirectoryErrorKind::NoSuchBase, "without rights it sees nothing");
     server.delegate().await;
     // The script can be run again.
     let directory = server.delegate().await;
@@ -75,7 +75,7 @@ async fn a_real_server_conforms(server: &LdapServer) {
         further: Vec::new(),
     };
     let strict = RulesSource::Pso(dn(&format!("cn=strict,ou=Policies,{BASE}")));
-    let fixture = Fixture {
+    let fixture = DirectoryFixture {
         is_of_microsoft: false,
         rules: rules(RulesSource::Domain, 10),
         strict_rules: Some(rules(strict, 16)),
@@ -123,7 +123,7 @@ async fn the_selftest_follows_the_policy(server: &LdapServer) {
 
 async fn the_kind_is_detected_also_by_start_tls(server: &LdapServer) {
     for url in [format!("ldaps://{}:3636", server.address), format!("ldap://{}:3635", server.address)] {
-        let found = discover(&names(), &Address::parse(&url).unwrap()).await.unwrap();
+        let found = discover(&names(), &ControllerAddress::parse(&url).unwrap()).await.unwrap();
         assert_eq!((found.kind, found.base), (server.kind, dn(BASE)));
         let settings = LdapsSettings { servers: vec![url], ..server.settings() };
         let directory = open(&settings);
@@ -133,11 +133,11 @@ async fn the_kind_is_detected_also_by_start_tls(server: &LdapServer) {
 
         for kind in DirectoryKind::ALL.into_iter().filter(|kind| *kind != server.kind) {
             let refused = open(&LdapsSettings { kind, ..settings.clone() }).check().await.unwrap_err();
-            assert_eq!(refused.reason, DirectoryReason::OtherKind(server.kind));
+            assert_eq!(refused.reason, DirectoryErrorKind::KindMismatch(server.kind));
         }
         let authorities = rcgen::generate_simple_self_signed(["other".to_owned()]).unwrap().cert.pem();
         let refused = open(&LdapsSettings { authorities, ..settings }).check().await.unwrap_err();
-        assert_eq!(refused.reason, DirectoryReason::UntrustedCertificate);
+        assert_eq!(refused.reason, DirectoryErrorKind::UntrustedCertificate);
     }
 }
 
@@ -162,11 +162,11 @@ async fn a_disabled_account_stays_disabled(server: &LdapServer, directory: &dyn 
         directory.reset_password(&frank, &password(NEW), ResetOptions { unlock: true, ..PLAIN }).await;
     assert_eq!(
         reset.map_err(|error| error.reason),
-        server.either(Err(DirectoryReason::AccountDisabled), Ok(()))
+        server.either(Err(DirectoryErrorKind::AccountDisabled), Ok(()))
     );
     let present = server.either(first_password("frank"), NEW.to_owned());
     let change = directory.change_password(&frank, &password(&present), &password(NEWER)).await;
-    assert_eq!(change.unwrap_err().reason, DirectoryReason::AccountDisabled);
+    assert_eq!(change.unwrap_err().reason, DirectoryErrorKind::AccountDisabled);
     directory.unlock(&frank).await.unwrap();
     let status = directory.read(&frank).await.unwrap().status;
     assert!(status.disabled && !status.locked);
@@ -181,7 +181,7 @@ async fn a_hidden_mark_of_a_disabled_account_is_not_lost(server: &LdapServer, di
     let reset = directory.reset_password(&one(directory, "heidi").await.user, &password(NEW), PLAIN).await;
     assert_eq!(
         reset.map_err(|error| error.reason),
-        server.either(Err(DirectoryReason::AccessDenied), Ok(()))
+        server.either(Err(DirectoryErrorKind::AccessDenied), Ok(()))
     );
     assert!(
         !server.bind_works("heidi", NEW).await && !server.bind_works("heidi", &first_password("heidi")).await
@@ -217,7 +217,7 @@ async fn a_demanded_change_ends_with_the_change(server: &LdapServer, directory: 
     server.set_policy(MUST_CHANGE, server.either("FALSE", "off")).await;
     assert_eq!(
         directory.set_must_change(&carol.user).await.unwrap_err().reason,
-        DirectoryReason::NeverDemanded
+        DirectoryErrorKind::NeverDemanded
     );
     assert_eq!(rights(directory, "People").await.warnings.len(), 1);
     server.set_policy(MUST_CHANGE, server.either("TRUE", "on")).await;
@@ -229,7 +229,7 @@ async fn an_expired_password_can_be_changed(server: &LdapServer, directory: &dyn
     let set = directory.read(&dave).await.unwrap().password_set.unwrap();
     let expires = directory.password_expiry(&dave).await.unwrap().unwrap();
     assert_eq!(expires.since(set).0 / Span::hours(24).0, 90);
-    let listing = Listing { below: Some(dn(&person("dave"))), expiry: true, ..Listing::default() };
+    let listing = UserFilter { below: Some(dn(&person("dave"))), expiry: true, ..UserFilter::default() };
     let listed = directory.list(&listing).await.unwrap().next().await.unwrap().unwrap();
     assert_eq!((listed[0].password_set, listed[0].password_expires), (Some(set), Some(expires)));
 
@@ -241,7 +241,7 @@ async fn an_expired_password_can_be_changed(server: &LdapServer, directory: &dyn
         assert_eq!(directory.check_password(&expired, &password(typed)).await.unwrap(), expected);
     }
     let guessed = directory.change_password(&dave, &password("Wrong-Passw0rd-1"), &password(NEWER)).await;
-    assert_eq!(guessed.unwrap_err().reason, DirectoryReason::WrongPassword);
+    assert_eq!(guessed.unwrap_err().reason, DirectoryErrorKind::WrongPassword);
     directory.change_password(&dave, &password(NEW), &password(NEWER)).await.unwrap();
     assert!(server.bind_works("dave", NEWER).await);
     assert!(!one(directory, "dave").await.status.must_change_password);
@@ -272,7 +272,7 @@ async fn a_user_shows_what_they_may_write(server: &LdapServer, directory: &dyn D
         assert!(!may_write(other).await, "{other:?}");
     }
     let guessed = directory.may_write_own(&hugo, Some(&password(NEW)), IdentifyingAttribute::Mail).await;
-    assert_eq!(guessed.unwrap_err().reason, DirectoryReason::WrongPassword);
+    assert_eq!(guessed.unwrap_err().reason, DirectoryErrorKind::WrongPassword);
 }
 
 /// The attribute takes many values, so the server alone would accept both.
@@ -288,7 +288,7 @@ async fn one_of_two_first_profiles_wins(directory: &dyn Directory) {
         );
         let held = directory.read_profile(&grace).await.unwrap();
         assert_eq!(held.value.as_ref(), Some(if one.is_ok() { &left } else { &right }));
-        assert_eq!(one.and(other).unwrap_err().reason, DirectoryReason::Changed);
+        assert_eq!(one.and(other).unwrap_err().reason, DirectoryErrorKind::Changed);
         directory.write_profile(&grace, &held, None).await.unwrap();
     }
 }
@@ -304,33 +304,36 @@ async fn the_rules_are_read_and_a_refusal_names_the_rule(server: &LdapServer) {
     let change = async |old, new| {
         directory.change_password(&alice, &password(old), &password(new)).await.map_err(|error| error.reason)
     };
-    let broken = |rule| Err(DirectoryReason::PasswordRule(rule));
-    assert_eq!(reset(&erin, "Qx7-fourteen-z").await, broken(BrokenRule::TooShort));
+    let broken = |rule| Err(DirectoryErrorKind::PasswordRule(rule));
+    assert_eq!(reset(&erin, "Qx7-fourteen-z").await, broken(PasswordRuleError::TooShort));
     assert_eq!(reset(&alice, "Qx7-fourteen-z").await, Ok(()));
-    assert_eq!(change("Qx7-fourteen-z", "Qx7-z").await, broken(BrokenRule::TooShort));
+    assert_eq!(change("Qx7-fourteen-z", "Qx7-z").await, broken(PasswordRuleError::TooShort));
     assert_eq!(change("Qx7-fourteen-z", NEW).await, Ok(()));
-    assert_eq!(change(NEW, "Qx7-fourteen-z").await, broken(BrokenRule::UsedBefore));
-    assert_eq!(reset(&alice, "Qx7-fourteen-z").await, broken(BrokenRule::UsedBefore));
+    assert_eq!(change(NEW, "Qx7-fourteen-z").await, broken(PasswordRuleError::UsedBefore));
+    assert_eq!(reset(&alice, "Qx7-fourteen-z").await, broken(PasswordRuleError::UsedBefore));
     if server.kind == DirectoryKind::Ds389 {
-        assert_eq!(reset(&alice, "onlysmallletters").await, broken(BrokenRule::TooSimple));
+        assert_eq!(reset(&alice, "onlysmallletters").await, broken(PasswordRuleError::TooSimple));
     }
 
     server.set_policy(MINIMUM_AGE, "3600").await;
     assert_eq!(directory.password_ages(&alice).await.unwrap().least, Some(Span::hours(1)));
     assert_eq!(reset(&alice, "Young-Passw0rd-3vw").await, Ok(()));
-    assert_eq!(change("Young-Passw0rd-3vw", "Other-Passw0rd-5hj").await, broken(BrokenRule::TooYoung));
-    assert_eq!(reset(&alice, NEW).await, broken(BrokenRule::UsedBefore));
+    assert_eq!(change("Young-Passw0rd-3vw", "Other-Passw0rd-5hj").await, broken(PasswordRuleError::TooYoung));
+    assert_eq!(reset(&alice, NEW).await, broken(PasswordRuleError::UsedBefore));
     assert!(!one(directory, "alice").await.status.must_change_password, "a refused reset leaves no mark");
-    assert_eq!(change("Young-Passw0rd-3vw", "Other-Passw0rd-5hj").await, broken(BrokenRule::TooYoung));
+    assert_eq!(change("Young-Passw0rd-3vw", "Other-Passw0rd-5hj").await, broken(PasswordRuleError::TooYoung));
     assert_eq!(reset(&alice, "Other-Passw0rd-5hj").await, Ok(()));
 
     server.set_policy(("pwdAllowUserChange", "passwordChange"), server.either("FALSE", "off")).await;
     assert!(!directory.may_change_password(&alice).await.unwrap());
-    assert_eq!(change("Other-Passw0rd-5hj", "Never-Passw0rd-2bn").await, Err(DirectoryReason::CannotChange));
+    assert_eq!(
+        change("Other-Passw0rd-5hj", "Never-Passw0rd-2bn").await,
+        Err(DirectoryErrorKind::CannotChange)
+    );
 
     if server.kind == DirectoryKind::Openldap {
         server.replace(&format!("cn=default,ou=Policies,{BASE}"), "pwdSafeModify", "TRUE").await;
-        assert_eq!(reset(&alice, NEWER).await, Err(DirectoryReason::AccessDenied));
+        assert_eq!(reset(&alice, NEWER).await, Err(DirectoryErrorKind::AccessDenied));
         let report = rights(directory, "People").await;
         assert!(!report.is_complete() && report.warnings[0].contains("pwdSafeModify"), "{report:?}");
     }
@@ -356,7 +359,7 @@ async fn groups_and_lists_are_complete(server: &LdapServer) {
         let belonging = directory.belonging(&one(directory, account).await, &asked, &[]).await.unwrap();
         assert_eq!((belonging.to.as_slice(), belonging.gone.as_slice()), (groups, &asked[2..]), "{account}");
     }
-    let of = |group| Listing { member_of: Some(group), ..Listing::default() };
+    let of = |group| UserFilter { member_of: Some(group), ..UserFilter::default() };
     assert_eq!(accounts(directory, &of(all)).await, ["alice", "bob", "carol", "dave", "grace", "heidi"]);
     assert_eq!(accounts(directory, &of(helpdesk.clone())).await, ["grace"]);
 
@@ -376,9 +379,9 @@ async fn groups_and_lists_are_complete(server: &LdapServer) {
         let name = format!("crowd{number}");
         format!("dn: {}\nobjectClass: inetOrgPerson\nuid: {name}\ncn: {name}\nsn: Crowd\n\n", person(&name))
     };
-    let before = accounts(directory, &Listing::default()).await.len();
+    let before = accounts(directory, &UserFilter::default()).await.len();
     server.modify(&(0..1010).map(user).collect::<String>()).await;
-    let mut pages = directory.list(&Listing { expiry: true, ..Listing::default() }).await.unwrap();
+    let mut pages = directory.list(&UserFilter { expiry: true, ..UserFilter::default() }).await.unwrap();
     let mut listed = 0;
     while let Some(page) = pages.next().await.unwrap() {
         listed += page.len();

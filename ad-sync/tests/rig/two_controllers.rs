@@ -10,10 +10,10 @@ use crate::people::{CONNECTION, dn, one};
 use crate::relay::Relay;
 use crate::samba::settings;
 use calls::{Call, Visit, undo};
-use passquorum_ad_sync::{Names, ProfileAttributes, container, discovery, ldaps};
+use passquorum_ad_sync::{DnsResolver, ProfileAttributes, container, discovery, ldaps};
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::directory::{Address, LoginName};
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Retry};
+use passquorum_domain::directory::{ControllerAddress, LoginName};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, RetrySafety};
 use passquorum_domain::types::ids::RealmId;
 use pinned::{Duty, Leader};
 use std::net::{Ipv4Addr, SocketAddr};
@@ -41,7 +41,7 @@ async fn until<F: Future<Output = bool>>(what: &str, holds: impl Fn() -> F) {
 struct Domain {
     controllers: [DomainController; 2],
     settings: LdapsSettings,
-    names: Arc<Names>,
+    names: Arc<DnsResolver>,
 }
 
 impl Domain {
@@ -51,7 +51,7 @@ impl Domain {
         let second = first.join(SECOND).await;
         until("DNS names both controllers on both", || async {
             for at in [FIRST, SECOND] {
-                let named = Names::of_servers(&[SocketAddr::from((at, 53))])
+                let named = DnsResolver::of_servers(&[SocketAddr::from((at, 53))])
                     .services("_ldap._tcp.Default-First-Site-Name._sites.dc._msdcs.corp.example.test.")
                     .await;
                 if named.map_or(0, |services| services.len()) < 2 {
@@ -61,7 +61,7 @@ impl Domain {
             true
         })
         .await;
-        let names = Arc::new(Names::of_servers(&[FIRST, SECOND].map(|at| SocketAddr::from((at, 53)))));
+        let names = Arc::new(DnsResolver::of_servers(&[FIRST, SECOND].map(|at| SocketAddr::from((at, 53)))));
         let settings = settings(&first, &["client", "dns://corp.example.test/Default-First-Site-Name"]);
         Self { controllers: [first, second], settings, names }
     }
@@ -108,8 +108,10 @@ impl CallOutcome {
         match outcome {
             Ok(()) => Self::Done,
             Err(error) => match (error.reason, error.retry) {
-                (DirectoryReason::Unreachable | DirectoryReason::NoTls, Retry::Safe) => Self::NotDone,
-                (DirectoryReason::NoAnswer, Retry::Unknown) => Self::Unknown,
+                (DirectoryErrorKind::Unreachable | DirectoryErrorKind::NoTls, RetrySafety::Safe) => {
+                    Self::NotDone
+                }
+                (DirectoryErrorKind::NoResponse, RetrySafety::Unknown) => Self::Unknown,
                 _ => panic!("{error:?}"),
             },
         }
@@ -135,12 +137,15 @@ async fn both_controllers_are_discovered_from_the_domain_or_from_one_of_them() {
         for name in ["ldaps://corp.example.test", "ldaps://dc1.corp.example.test"] {
             until(&format!("{name} leads to both controllers with the name server {at}"), || async {
                 // A resolver remembers that a name is unknown, so each try has its own.
-                let names = Names::of_servers(&[SocketAddr::from((at, 53))]);
-                discovery::discover(&names, &Address::parse(name).unwrap()).await.is_ok_and(|found| {
-                    let mut hosts: Vec<_> = found.controllers.iter().map(|one| one.address.host()).collect();
-                    hosts.sort_unstable();
-                    hosts == NAMES && found.base == dn(BASE) && found.is_in_dns
-                })
+                let names = DnsResolver::of_servers(&[SocketAddr::from((at, 53))]);
+                discovery::discover(&names, &ControllerAddress::parse(name).unwrap()).await.is_ok_and(
+                    |found| {
+                        let mut hosts: Vec<_> =
+                            found.controllers.iter().map(|one| one.address.host()).collect();
+                        hosts.sort_unstable();
+                        hosts == NAMES && found.base == dn(BASE) && found.is_in_dns
+                    },
+                )
             })
             .await;
         }
@@ -292,5 +297,5 @@ async fn a_controller_serves_again_after_its_return(domain: &Domain) {
         controller.stop().await;
     }
     let error = directory.find(&LoginName::parse("alice").unwrap()).await.unwrap_err();
-    assert_eq!((error.reason, error.retry), (DirectoryReason::Unreachable, Retry::Safe));
+    assert_eq!((error.reason, error.retry), (DirectoryErrorKind::Unreachable, RetrySafety::Safe));
 }

@@ -4,7 +4,7 @@ use crate::domain_controller::{BASE, DomainController};
 use crate::ldaps::{SERVICE_PASSWORD, open};
 use crate::people::one;
 use crate::samba::settings;
-use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
+use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::ports::Directory;
 use passquorum_domain::types::blob::Blob;
 use std::net::Ipv4Addr;
@@ -27,18 +27,18 @@ async fn set_options(controllers: &[DomainController; 2], options: u32) {
     }
 }
 
-async fn read(directory: &dyn Directory) -> HeldProfile {
+async fn read(directory: &dyn Directory) -> DirectoryProfile {
     directory.read_profile(&one(directory, "alice").await.user).await.unwrap()
 }
 
-async fn write(directory: &dyn Directory, value: &ProfileValue) -> HeldProfile {
+async fn write(directory: &dyn Directory, value: &ProfileValue) -> DirectoryProfile {
     let held = read(directory).await;
     directory.write_profile(&one(directory, "alice").await.user, &held, Some(value)).await.unwrap();
     held
 }
 
 /// Waits until both controllers have the same profile in the same version.
-async fn in_step(directories: &[Arc<dyn Directory>; 2]) -> HeldProfile {
+async fn in_step(directories: &[Arc<dyn Directory>; 2]) -> DirectoryProfile {
     let look = async {
         let mut ticks = interval(Duration::from_millis(100));
         loop {

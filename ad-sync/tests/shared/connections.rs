@@ -3,14 +3,14 @@
 use crate::ldaps::{SERVICE_PASSWORD, names};
 use crate::people::{CONNECTION, Layout, dn, fixture};
 use async_trait::async_trait;
-use passquorum_ad_sync::conformance::Fixture;
+use passquorum_ad_sync::conformance::DirectoryFixture;
 use passquorum_ad_sync::selftest::TestedDomain;
 use passquorum_ad_sync::{ProfileAttributes, ldaps};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::ports::{
-    Directory, Entropy, Listing, ResetOptions, RightStatus, RightsAsked, RightsReport, SelfTestListener,
-    SelfTestOutcome, SelfTestRequest, SelfTestResult,
+    Directory, Entropy, ResetOptions, RightStatus, RightsQuery, RightsReport, SelfTestListener,
+    SelfTestOutcome, SelfTestRequest, SelfTestResult, UserFilter,
 };
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::sealed::Sealed;
@@ -47,7 +47,7 @@ pub(crate) fn open(settings: &LdapsSettings) -> Arc<dyn Directory> {
     ldaps::open(CONNECTION, settings, names(), SERVICE_PASSWORD.into(), profiles(settings)).unwrap()
 }
 
-pub(crate) fn people() -> Fixture {
+pub(crate) fn people() -> DirectoryFixture {
     fixture(&Layout {
         mail_domain: DOMAIN,
         base: BASE,
@@ -58,7 +58,7 @@ pub(crate) fn people() -> Fixture {
 }
 
 pub(crate) async fn rights(directory: &dyn Directory, ou: &str) -> RightsReport {
-    let asked = RightsAsked { below: vec![dn(&format!("ou={ou},{BASE}"))], ..RightsAsked::default() };
+    let asked = RightsQuery { below: vec![dn(&format!("ou={ou},{BASE}"))], ..RightsQuery::default() };
     directory.rights(&asked).await.unwrap().unwrap()
 }
 
@@ -68,7 +68,7 @@ pub(crate) fn missing(report: &RightsReport) -> Vec<String> {
 }
 
 /// The account names in a list, sorted.
-pub(crate) async fn accounts(directory: &dyn Directory, listing: &Listing) -> Vec<String> {
+pub(crate) async fn accounts(directory: &dyn Directory, listing: &UserFilter) -> Vec<String> {
     let mut pages = directory.list(listing).await.unwrap();
     let mut accounts = Vec::new();
     while let Some(page) = pages.next().await.unwrap() {

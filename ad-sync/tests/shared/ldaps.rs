@@ -1,7 +1,7 @@
 //! Opens a directory over LDAPS.
 
 use crate::people::CONNECTION;
-use passquorum_ad_sync::{Names, ProfileAttributes, ldaps};
+use passquorum_ad_sync::{DnsResolver, ProfileAttributes, ldaps};
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::ports::Directory;
 use std::sync::Arc;
@@ -9,8 +9,8 @@ use std::sync::Arc;
 pub(crate) const SERVICE_PASSWORD: &str = "Svc-Passw0rd-sspr1";
 
 /// The host's own name servers. These tests name the controllers by address.
-pub(crate) fn names() -> Arc<Names> {
-    Arc::new(Names::of_host())
+pub(crate) fn names() -> Arc<DnsResolver> {
+    Arc::new(DnsResolver::of_host())
 }
 
 pub(crate) fn open(settings: &LdapsSettings, bind_password: &str) -> Arc<dyn Directory> {

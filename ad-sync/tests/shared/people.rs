@@ -1,11 +1,11 @@
 //! The test users that exist both in the Samba domain of the rig and in these tests' demonstration directory.
 
-use passquorum_ad_sync::conformance::{Fixture, KnownUser};
+use passquorum_ad_sync::conformance::{DirectoryFixture, FixtureUser};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     DistinguishedName, DomainPasswordRules, LoginName, RulesSource, UserRecord,
 };
-use passquorum_domain::ports::{Directory, Found};
+use passquorum_domain::ports::{Directory, UserLookup};
 use passquorum_domain::types::ids::ConnectionId;
 
 pub(crate) const CONNECTION: ConnectionId = ConnectionId(uuid::Uuid::nil());
@@ -33,8 +33,8 @@ pub(crate) struct Layout<'a> {
     pub(crate) primary_group: &'a str,
 }
 
-pub(crate) fn fixture(layout: &Layout<'_>) -> Fixture {
-    let user = |account: &str| KnownUser {
+pub(crate) fn fixture(layout: &Layout<'_>) -> DirectoryFixture {
+    let user = |account: &str| FixtureUser {
         account: account.to_owned(),
         upn: format!("{account}@{}", layout.mail_domain),
         mail: format!("{account}@{}", layout.mail_domain),
@@ -49,7 +49,7 @@ pub(crate) fn fixture(layout: &Layout<'_>) -> Fixture {
         further: Vec::new(),
     };
     let pso = dn(&format!("CN=Strict,CN=Password Settings Container,CN=System,{}", layout.base));
-    Fixture {
+    DirectoryFixture {
         ordinary: user("alice"),
         changing: user("dave"),
         lockable: user("bob"),
@@ -74,7 +74,7 @@ pub(crate) fn fixture(layout: &Layout<'_>) -> Fixture {
 /// Finds the only user with this name.
 pub(crate) async fn one(directory: &dyn Directory, name: &str) -> UserRecord {
     match directory.find(&LoginName::parse(name).unwrap()).await.unwrap() {
-        Found::One(record) => *record,
+        UserLookup::One(record) => *record,
         other => panic!("{name}: {other:?}"),
     }
 }

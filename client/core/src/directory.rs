@@ -4,17 +4,17 @@ use std::collections::BTreeMap;
 use uuid::Uuid;
 
 /// The result codes of LDAP for a name that leads to no object here: referral, no such object, invalid syntax.
-pub const NOT_HERE: [u32; 3] = [10, 32, 34];
+pub const NOT_FOUND_CODES: [u32; 3] = [10, 32, 34];
 /// The most entries that a search needs to return. More are dropped, which is no error.
 pub const MAX_ENTRIES: usize = 500;
-pub(crate) const ANY: &str = "(objectClass=*)";
+pub(crate) const MATCH_ALL_FILTER: &str = "(objectClass=*)";
 
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
-pub struct DirectoryError(pub String);
+pub struct ClientDirectoryError(pub String);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Scope {
+pub enum ClientSearchScope {
     Object,
     /// One level below the base.
     Children,
@@ -22,57 +22,65 @@ pub enum Scope {
 }
 
 #[derive(Debug, Clone, Copy)]
-pub struct Search<'a> {
+pub struct ClientSearch<'a> {
     /// Empty for the root DSE.
     pub base: &'a str,
-    pub scope: Scope,
+    pub scope: ClientSearchScope,
     pub filter: &'a str,
     pub attributes: &'a [&'a str],
 }
 
 /// A connection to a controller of the computer's domain. It must be signed and sealed: the realm's key comes over it.
-pub trait Directory {
-    /// A base that does not exist ([`NOT_HERE`]) has no entries. Referrals are not followed.
+pub trait ClientDirectory {
+    /// A base that does not exist ([`NOT_FOUND_CODES`]) has no entries. Referrals are not followed.
     ///
     /// # Errors
     /// When the controller does not answer or refuses.
-    fn search(&mut self, search: Search<'_>) -> Result<Vec<Entry>, DirectoryError>;
+    fn search(&mut self, search: ClientSearch<'_>) -> Result<Vec<ClientEntry>, ClientDirectoryError>;
 
     /// Replaces all `keywords` of a `serviceConnectionPoint` with at least one. If it is missing, it is created with
     /// `class` as its `serviceClassName`.
     ///
     /// # Errors
     /// When the controller does not answer or refuses.
-    fn write_keywords(&mut self, dn: &str, class: &str, keywords: &[String]) -> Result<(), DirectoryError>;
+    fn write_keywords(
+        &mut self,
+        dn: &str,
+        class: &str,
+        keywords: &[String],
+    ) -> Result<(), ClientDirectoryError>;
 }
 
-impl dyn Directory + '_ {
+impl dyn ClientDirectory + '_ {
     pub(crate) fn read(
         &mut self,
         dn: &str,
         filter: &str,
         attributes: &[&str],
-    ) -> Result<Option<Entry>, DirectoryError> {
-        Ok(self.search(Search { base: dn, scope: Scope::Object, filter, attributes })?.into_iter().next())
+    ) -> Result<Option<ClientEntry>, ClientDirectoryError> {
+        Ok(self
+            .search(ClientSearch { base: dn, scope: ClientSearchScope::Object, filter, attributes })?
+            .into_iter()
+            .next())
     }
 
     /// The DN of the controller's domain.
-    pub(crate) fn domain(&mut self) -> Result<String, DirectoryError> {
-        let root = self.read("", ANY, &["defaultNamingContext"])?;
+    pub(crate) fn domain(&mut self) -> Result<String, ClientDirectoryError> {
+        let root = self.read("", MATCH_ALL_FILTER, &["defaultNamingContext"])?;
         let domain = root.and_then(|root| root.text("defaultNamingContext").map(str::to_owned));
         domain.ok_or_else(|| {
-            DirectoryError("the server names no domain; is it a domain controller?".to_owned())
+            ClientDirectoryError("the server names no domain; is it a domain controller?".to_owned())
         })
     }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Entry {
+pub struct ClientEntry {
     pub dn: String,
     attributes: BTreeMap<String, Vec<Vec<u8>>>,
 }
 
-impl Entry {
+impl ClientEntry {
     pub fn new(dn: String, attributes: impl IntoIterator<Item = (String, Vec<Vec<u8>>)>) -> Self {
         let attributes = attributes.into_iter().map(|(name, values)| (name.to_ascii_lowercase(), values));
         Self { dn, attributes: attributes.collect() }

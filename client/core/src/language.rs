@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 /// A language tag in lower case, such as `de-at`. The default is English.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Language(String);
+pub struct UserLanguage(String);
 
-impl Language {
+impl UserLanguage {
     /// Reads `de-AT`, and the names of POSIX such as `de_AT.UTF-8@euro`.
     #[must_use]
     pub fn of(name: &str) -> Self {
@@ -45,20 +45,21 @@ impl Language {
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Texts(Vec<(Language, String)>);
+pub struct PolicyTexts(Vec<(UserLanguage, String)>);
 
-impl Texts {
+impl PolicyTexts {
     pub(crate) fn of(table: &BTreeMap<String, String>) -> Self {
-        let texts = table.iter().map(|(name, text)| (Language::of(name), text.trim().to_owned()));
+        let texts = table.iter().map(|(name, text)| (UserLanguage::of(name), text.trim().to_owned()));
         Self(texts.filter(|(_, text)| !text.is_empty()).collect())
     }
 
     /// The text for the nearest language, or else for this language in another region.
     #[must_use]
-    pub fn pick(&self, language: &Language) -> Option<&str> {
+    pub fn pick(&self, language: &UserLanguage) -> Option<&str> {
         let same = self.0.iter().filter(|(own, _)| own.primary() == language.primary());
-        let distance =
-            |own: &Language| language.nearest().iter().position(|tag| *tag == own.0).unwrap_or(usize::MAX);
+        let distance = |own: &UserLanguage| {
+            language.nearest().iter().position(|tag| *tag == own.0).unwrap_or(usize::MAX)
+        };
         same.min_by_key(|(own, _)| (distance(own), own.0.len())).map(|(_, text)| text.as_str())
     }
 }

@@ -1,40 +1,40 @@
 //! What the clients for Linux and Windows share, and `passquorum spe diagnose` with them.
 //!
-//! Reading order: [`settings`]; [`point`], [`choice`], [`target`] and [`proxy`] (the way to the site); [`sync`] (the
+//! Reading order: [`settings`]; [`connection_point`], [`site_selection`], [`target_url`] and [`proxy`] (the way to the site); [`sync`] (the
 //! periodic work with the [`directory`]) and [`store`]; [`offline`] (the dialogue of offline reset) and
 //! [`principal_names`]; [`reminder`]; [`language`] and [`texts`]; [`log`].
 //!
-//! It opens no socket, and reads no clock but for the log. A platform supplies a [`Machine`], a
-//! [`directory::Directory`] and [`offline::CachedLogons`].
+//! It opens no socket, and reads no clock but for the log. A platform supplies a [`ClientPlatform`], a
+//! [`directory::ClientDirectory`] and [`offline::CachedLogons`].
 
-pub mod choice;
+pub mod connection_point;
 pub mod directory;
 pub mod language;
 pub mod log;
 pub mod offline;
-pub mod point;
 pub mod principal_names;
 pub mod proxy;
 pub mod qr;
 pub mod reminder;
 pub mod settings;
+pub mod site_selection;
 pub mod store;
 pub mod sync;
-pub mod target;
+pub mod target_url;
 pub mod texts;
 
 #[cfg(test)]
 mod tests;
 
-pub use passquorum_offline::challenge_state::Moment;
-pub use passquorum_offline::code::{Challenge, Response};
+pub use passquorum_offline::challenge_state::ClockReading;
+pub use passquorum_offline::code::{Challenge, ResponseCode};
 pub use uuid::Uuid;
 
 /// The computer's clocks and its source of secret random bytes.
-pub trait Machine {
+pub trait ClientPlatform {
     /// # Errors
     /// When the system does not return them.
-    fn now(&self) -> std::io::Result<Moment>;
+    fn now(&self) -> std::io::Result<ClockReading>;
 
     /// # Errors
     /// When the system returns none.
@@ -43,9 +43,9 @@ pub trait Machine {
 
 /// A client on one computer. It remembers nothing itself, so it can be made for each call.
 #[derive(Clone, Copy)]
-pub struct Client<'a> {
-    pub settings: &'a settings::Settings,
-    pub store: &'a store::Store,
-    pub machine: &'a dyn Machine,
-    pub log: &'a log::Log,
+pub struct ClientContext<'a> {
+    pub settings: &'a settings::ClientSettings,
+    pub store: &'a store::ClientStore,
+    pub machine: &'a dyn ClientPlatform,
+    pub log: &'a log::ClientLog,
 }

@@ -1,6 +1,6 @@
 //! The client's log: two files of bounded size. Several processes may write to it at once.
 
-use crate::settings::{Level, Settings};
+use crate::settings::{ClientLogLevel, ClientSettings};
 use crate::store;
 use std::fmt::Display;
 use std::fs;
@@ -10,40 +10,40 @@ use time::OffsetDateTime;
 use time::macros::format_description;
 
 /// The most bytes of one file. Processes that write at the same moment can each add one line more.
-pub const FILE_SIZE: u64 = 1024 * 1024;
+pub const MAX_FILE_BYTES: u64 = 1024 * 1024;
 /// The most characters of one message.
-const LONGEST: usize = 1000;
+const MAX_MESSAGE_CHARS: usize = 1000;
 
 /// The default writes nothing.
 #[derive(Debug, Clone, Default)]
-pub struct Log(Option<(Level, PathBuf)>);
+pub struct ClientLog(Option<(ClientLogLevel, PathBuf)>);
 
-impl Log {
+impl ClientLog {
     /// Writes `NAME.log` and `NAME.old.log` in the folder of the settings, or else in `folder`.
     #[must_use]
-    pub fn new(settings: &Settings, folder: &Path, name: &str) -> Self {
+    pub fn new(settings: &ClientSettings, folder: &Path, name: &str) -> Self {
         let folder = settings.log_folder.as_deref().unwrap_or(folder);
         Self(Some((settings.log_level, folder.join(format!("{name}.log")))))
     }
 
     pub fn error(&self, message: impl Display) {
-        self.write(Level::Error, "error", &message);
+        self.write(ClientLogLevel::Error, "error", &message);
     }
 
     pub fn warning(&self, message: impl Display) {
-        self.write(Level::Warning, "warning", &message);
+        self.write(ClientLogLevel::Warning, "warning", &message);
     }
 
     pub fn info(&self, message: impl Display) {
-        self.write(Level::Info, "info", &message);
+        self.write(ClientLogLevel::Info, "info", &message);
     }
 
     /// Only for the level `All`.
     pub fn detail(&self, message: impl Display) {
-        self.write(Level::All, "detail", &message);
+        self.write(ClientLogLevel::All, "detail", &message);
     }
 
-    fn write(&self, level: Level, label: &str, message: &dyn Display) {
+    fn write(&self, level: ClientLogLevel, label: &str, message: &dyn Display) {
         let Some((_, path)) = self.0.as_ref().filter(|(most, _)| level <= *most) else { return };
         let format = format_description!("[year]-[month]-[day]T[hour]:[minute]:[second]Z");
         let now = OffsetDateTime::now_utc().format(format).unwrap_or_default();
@@ -53,8 +53,8 @@ impl Log {
 }
 
 fn append(path: &Path, line: &str) -> io::Result<()> {
-    store::make_folder_of(path, store::Readers::Owner)?;
-    let is_full = || fs::metadata(path).is_ok_and(|file| file.len() + line.len() as u64 > FILE_SIZE);
+    store::make_folder_of(path, store::ReadAccess::Owner)?;
+    let is_full = || fs::metadata(path).is_ok_and(|file| file.len() + line.len() as u64 > MAX_FILE_BYTES);
     if is_full() {
         // A line is dropped rather than a logon kept waiting.
         let lock = store::lock_file(&path.with_extension("lock"))?;
@@ -63,7 +63,7 @@ fn append(path: &Path, line: &str) -> io::Result<()> {
             fs::rename(path, path.with_extension("old.log"))?;
         }
     }
-    store::options(store::Readers::Owner).append(true).create(true).open(path)?.write_all(line.as_bytes())
+    store::options(store::ReadAccess::Owner).append(true).create(true).open(path)?.write_all(line.as_bytes())
 }
 
 /// Escapes what could begin a line, steer a terminal or reverse the text.
@@ -73,5 +73,5 @@ fn one_line(message: &str) -> String {
         '\u{2028}'..='\u{202E}' | '\u{2066}'..='\u{2069}' => letter.escape_default().to_string(),
         _ => letter.to_string(),
     };
-    message.chars().take(LONGEST).map(shown).collect()
+    message.chars().take(MAX_MESSAGE_CHARS).map(shown).collect()
 }

@@ -1,22 +1,22 @@
-//! The dialogue of offline reset: [`Client::begin`], [`Client::check`], [`Client::finish`].
+//! The dialogue of offline reset: [`ClientContext::begin`], [`ClientContext::check`], [`ClientContext::finish`].
 //!
 //! Each step locks the keeper, stores it durably and unlocks it before it returns. So the steps may run in different
 //! processes, and cutting the power wins no try back.
 
-use crate::Client;
-use crate::language::Language;
-use crate::qr::Qr;
-use crate::store::StoreError;
-use crate::sync::OwnKeys;
+use crate::ClientContext;
+use crate::language::UserLanguage;
+use crate::qr::QrMatrix;
+use crate::store::ClientStoreError;
+use crate::sync::EnrolmentKeys;
 use crate::texts::Text;
-use passquorum_offline::challenge_state::{ChallengeState, Moment, Paused};
-pub use passquorum_offline::challenge_state::{End, Refusal};
-use passquorum_offline::code::{Challenge, CodeError, Response};
-use passquorum_offline::pairing::Pairing;
+use passquorum_offline::challenge_state::{ChallengeState, ClockReading, PausedError};
+pub use passquorum_offline::challenge_state::{EndReason, RedeemError};
+use passquorum_offline::code::{Challenge, CodeError, ResponseCode};
+use passquorum_offline::pairing::PairingKey;
 use passquorum_offline::record;
 use uuid::Uuid;
 
-const FILE: &str = "challenges.json";
+const CHALLENGES_FILE: &str = "challenges.json";
 
 /// What failed and what to do, for the log. It must not contain the password.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -48,7 +48,7 @@ pub trait CachedLogons {
 
 /// What the computer shows.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Prompt {
+pub struct ChallengePrompt {
     pub computer: String,
     pub challenge: Challenge,
     pub seconds_left: u64,
@@ -56,13 +56,13 @@ pub struct Prompt {
     pub address: Option<String>,
     /// The address with computer and challenge.
     pub link: Option<String>,
-    pub qr: Option<Qr>,
+    pub qr: Option<QrMatrix>,
 }
 
-impl Prompt {
+impl ChallengePrompt {
     /// The instructions, with address, computer and challenge.
     #[must_use]
-    pub fn lines(&self, language: &Language) -> Vec<String> {
+    pub fn lines(&self, language: &UserLanguage) -> Vec<String> {
         let open = match &self.address {
             Some(address) => Text::Open.with(language, address),
             None => Text::OpenUnknown.of(language).to_owned(),
@@ -78,8 +78,8 @@ impl Prompt {
 
 /// Why a step did not succeed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Refused {
-    TurnedOff,
+pub enum OfflineResetError {
+    Disabled,
     NotEnrolled,
     NeverLoggedOn,
     /// See [`CachedLogon::Unusable`].
@@ -94,40 +94,44 @@ pub enum Refused {
     ChallengeTyped,
     /// Costs no try.
     NoPassword,
-    Response(Refusal),
+    Response(RedeemError),
     /// The response was right and is used up, but the cached logon is unchanged.
     NotReplaced(LogonError),
     /// The computer has a fault, which is in the log.
-    Broken(String),
+    Internal(String),
 }
 
 /// Where the dialogue goes on after a refusal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Next {
-    AskResponse,
-    AskPassword,
-    /// The challenge has ended. [`Client::begin`] makes a new one.
+pub enum DialogStep {
+    PromptResponse,
+    PromptPassword,
+    /// The challenge has ended. [`ClientContext::begin`] makes a new one.
     Begin,
     Stop,
 }
 
-impl Refused {
+impl OfflineResetError {
     #[must_use]
-    pub fn next(&self) -> Next {
+    pub fn next(&self) -> DialogStep {
         match self {
-            Self::Response(Refusal::Ended { why, tries_left: 0 }) if *why != End::TooManyTries => Next::Begin,
-            Self::Response(refusal) if refusal.tries_left() == 0 => Next::Stop,
-            Self::NoPassword | Self::Response(Refusal::OtherPassword { .. }) => Next::AskPassword,
-            Self::Mistyped(_) | Self::ChallengeTyped | Self::Response(_) => Next::AskResponse,
-            _ => Next::Stop,
+            Self::Response(RedeemError::Ended { why, tries_left: 0 }) if *why != EndReason::TooManyTries => {
+                DialogStep::Begin
+            }
+            Self::Response(refusal) if refusal.tries_left() == 0 => DialogStep::Stop,
+            Self::NoPassword | Self::Response(RedeemError::PasswordMismatch { .. }) => {
+                DialogStep::PromptPassword
+            }
+            Self::Mistyped(_) | Self::ChallengeTyped | Self::Response(_) => DialogStep::PromptResponse,
+            _ => DialogStep::Stop,
         }
     }
 
     /// What happened and what to do next.
     #[must_use]
-    pub fn text(&self, language: &Language) -> String {
+    pub fn text(&self, language: &UserLanguage) -> String {
         let text = match self {
-            Self::TurnedOff => Text::TurnedOff,
+            Self::Disabled => Text::TurnedOff,
             Self::NotEnrolled => Text::NotEnrolled,
             Self::NeverLoggedOn => Text::NeverLoggedOn,
             Self::NotCached => Text::NotCached,
@@ -140,63 +144,67 @@ impl Refused {
             Self::NoPassword => Text::NoPassword,
             Self::Response(refusal) => return self.text_of(*refusal, language),
             Self::NotReplaced(_) => Text::NotReplaced,
-            Self::Broken(_) => Text::Broken,
+            Self::Internal(_) => Text::Broken,
         };
         text.of(language).to_owned()
     }
 
-    fn text_of(&self, refusal: Refusal, language: &Language) -> String {
+    fn text_of(&self, refusal: RedeemError, language: &UserLanguage) -> String {
         let why = match refusal {
-            Refusal::Foreign { .. } => Text::Foreign,
-            Refusal::OtherPassword { .. } => Text::OtherPassword,
-            Refusal::Ended { why: End::Used, .. } => Text::Used,
-            Refusal::Ended { why: End::Expired, .. } => Text::Expired,
-            Refusal::Ended { why: End::Restarted, .. } => Text::Restarted,
-            Refusal::Ended { why: End::ClockSetBack, .. } => Text::ClockSetBack,
-            Refusal::Ended { why: End::TooManyTries, .. } => Text::EndedByTries,
-            Refusal::Ended { why: End::NewKey, .. } => Text::NewKey,
+            RedeemError::WrongResponse { .. } => Text::Foreign,
+            RedeemError::PasswordMismatch { .. } => Text::OtherPassword,
+            RedeemError::Ended { why: EndReason::Used, .. } => Text::Used,
+            RedeemError::Ended { why: EndReason::Expired, .. } => Text::Expired,
+            RedeemError::Ended { why: EndReason::Restarted, .. } => Text::Restarted,
+            RedeemError::Ended { why: EndReason::ClockSetBack, .. } => Text::ClockSetBack,
+            RedeemError::Ended { why: EndReason::TooManyTries, .. } => Text::EndedByTries,
+            RedeemError::Ended { why: EndReason::NewKey, .. } => Text::NewKey,
         };
         let next = match self.next() {
-            Next::AskResponse => Text::TryResponse,
-            Next::AskPassword => Text::TryPassword,
-            Next::Begin => Text::BeginAgain,
-            Next::Stop => Text::NoTriesLeft,
+            DialogStep::PromptResponse => Text::TryResponse,
+            DialogStep::PromptPassword => Text::TryPassword,
+            DialogStep::Begin => Text::BeginAgain,
+            DialogStep::Stop => Text::NoTriesLeft,
         };
         format!("{} {}", why.of(language), next.with(language, refusal.tries_left()))
     }
 }
 
-fn broken(error: impl ToString) -> Refused {
-    Refused::Broken(error.to_string())
+fn broken(error: impl ToString) -> OfflineResetError {
+    OfflineResetError::Internal(error.to_string())
 }
 
-struct Step<'a> {
+struct ChallengeContext<'a> {
     keeper: &'a mut ChallengeState,
-    own: &'a OwnKeys,
-    pairing: &'a Pairing,
-    now: Moment,
+    own: &'a EnrolmentKeys,
+    pairing: &'a PairingKey,
+    now: ClockReading,
     user: Uuid,
 }
 
-impl Client<'_> {
+impl ClientContext<'_> {
     /// The open challenge, or a new one.
     ///
     /// # Errors
     /// When this user cannot reset a password here now.
-    pub fn begin(&self, logons: &mut dyn CachedLogons, user: &str) -> Result<Prompt, Refused> {
-        let prompt = self.step(logons, user, |Step { keeper, own, pairing, now, .. }| {
+    pub fn begin(
+        &self,
+        logons: &mut dyn CachedLogons,
+        user: &str,
+    ) -> Result<ChallengePrompt, OfflineResetError> {
+        let prompt = self.step(logons, user, |ChallengeContext { keeper, own, pairing, now, .. }| {
             let mut random = [0; 4];
             self.machine.random(&mut random).map_err(broken)?;
             let shown = keeper.challenge(pairing, now, u32::from_be_bytes(random));
-            let shown = shown.map_err(|Paused(seconds)| Refused::Paused { seconds })?;
+            let shown = shown.map_err(|PausedError(seconds)| OfflineResetError::Paused { seconds })?;
             let origin = own.current.as_ref().and_then(|key| key.origin.as_deref());
             let link = origin.map(|origin| record::link(origin, &own.computer, shown.challenge));
-            Ok(Prompt {
+            Ok(ChallengePrompt {
                 computer: own.computer.clone(),
                 challenge: shown.challenge,
                 seconds_left: shown.seconds_left,
-                address: origin.map(|origin| format!("{origin}{}", record::PATH)),
-                qr: link.as_deref().and_then(Qr::of),
+                address: origin.map(|origin| format!("{origin}{}", record::PAGE_PATH)),
+                qr: link.as_deref().and_then(QrMatrix::of),
                 link,
             })
         });
@@ -207,13 +215,18 @@ impl Client<'_> {
     ///
     /// # Errors
     /// When it is not the response for this user and the open challenge.
-    pub fn check(&self, logons: &mut dyn CachedLogons, user: &str, typed: &str) -> Result<Response, Refused> {
-        let checked = self.step(logons, user, |Step { keeper, pairing, now, user, .. }| {
+    pub fn check(
+        &self,
+        logons: &mut dyn CachedLogons,
+        user: &str,
+        typed: &str,
+    ) -> Result<ResponseCode, OfflineResetError> {
+        let checked = self.step(logons, user, |ChallengeContext { keeper, pairing, now, user, .. }| {
             if typed.parse().is_ok_and(|challenge| pairing.has_made(challenge)) {
-                return Err(Refused::ChallengeTyped);
+                return Err(OfflineResetError::ChallengeTyped);
             }
-            let response = typed.parse().map_err(Refused::Mistyped)?;
-            keeper.check(pairing, now, user, response).map(|()| response).map_err(Refused::Response)
+            let response = typed.parse().map_err(OfflineResetError::Mistyped)?;
+            keeper.check(pairing, now, user, response).map(|()| response).map_err(OfflineResetError::Response)
         });
         self.logged(user, "accepted the response", checked)
     }
@@ -226,16 +239,17 @@ impl Client<'_> {
         &self,
         logons: &mut dyn CachedLogons,
         user: &str,
-        response: Response,
+        response: ResponseCode,
         password: &str,
-    ) -> Result<(), Refused> {
-        let redeemed = self.step(logons, user, |Step { keeper, pairing, now, user, .. }| {
+    ) -> Result<(), OfflineResetError> {
+        let redeemed = self.step(logons, user, |ChallengeContext { keeper, pairing, now, user, .. }| {
             if password.is_empty() {
-                return Err(Refused::NoPassword);
+                return Err(OfflineResetError::NoPassword);
             }
-            keeper.redeem(pairing, now, user, response, password).map_err(Refused::Response)
+            keeper.redeem(pairing, now, user, response, password).map_err(OfflineResetError::Response)
         });
-        let replaced = redeemed.and_then(|()| logons.replace(user, password).map_err(Refused::NotReplaced));
+        let replaced =
+            redeemed.and_then(|()| logons.replace(user, password).map_err(OfflineResetError::NotReplaced));
         self.logged(user, "replaced the cached logon", replaced)
     }
 
@@ -243,53 +257,63 @@ impl Client<'_> {
         &self,
         logons: &mut dyn CachedLogons,
         user: &str,
-        act: impl FnOnce(Step<'_>) -> Result<T, Refused>,
-    ) -> Result<T, Refused> {
+        act: impl FnOnce(ChallengeContext<'_>) -> Result<T, OfflineResetError>,
+    ) -> Result<T, OfflineResetError> {
         if !self.settings.offline_reset {
-            return Err(Refused::TurnedOff);
+            return Err(OfflineResetError::Disabled);
         }
         let user = logons.find(user).map_err(broken)?;
         let files = self.store.lock().map_err(broken)?;
-        let own = OwnKeys::load(&files).map_err(broken)?;
-        let pairing = own.current.as_ref().ok_or(Refused::NotEnrolled)?.pairing(own.guid).map_err(broken)?;
+        let own = EnrolmentKeys::load(&files).map_err(broken)?;
+        let pairing =
+            own.current.as_ref().ok_or(OfflineResetError::NotEnrolled)?.pairing(own.guid).map_err(broken)?;
         let user = match user {
             CachedLogon::Usable(user) => user,
-            CachedLogon::Unusable => return Err(Refused::NotCached),
-            CachedLogon::Unknown => return Err(Refused::NeverLoggedOn),
+            CachedLogon::Unusable => return Err(OfflineResetError::NotCached),
+            CachedLogon::Unknown => return Err(OfflineResetError::NeverLoggedOn),
         };
-        let mut keeper = match files.load(FILE) {
+        let mut keeper = match files.load(CHALLENGES_FILE) {
             // An empty keeper accepts no response.
-            Ok(None) | Err(StoreError::Damaged(_)) => ChallengeState::default(),
+            Ok(None) | Err(ClientStoreError::Damaged(_)) => ChallengeState::default(),
             Ok(Some(keeper)) => keeper,
             Err(error) => return Err(broken(error)),
         };
         let now = self.machine.now().map_err(broken)?;
-        let result = act(Step { keeper: &mut keeper, own: &own, pairing: &pairing, now, user });
+        let result = act(ChallengeContext { keeper: &mut keeper, own: &own, pairing: &pairing, now, user });
         // Also when nothing changed: otherwise a full disk would tell right from wrong without counting.
-        files.save(FILE, &keeper).map_err(broken)?;
+        files.save(CHALLENGES_FILE, &keeper).map_err(broken)?;
         result
     }
 
-    fn logged<T>(&self, user: &str, done: &str, result: Result<T, Refused>) -> Result<T, Refused> {
-        let english = Language::default();
+    fn logged<T>(
+        &self,
+        user: &str,
+        done: &str,
+        result: Result<T, OfflineResetError>,
+    ) -> Result<T, OfflineResetError> {
+        let english = UserLanguage::default();
         match &result {
             Ok(_) => self.log.info(format_args!("offline reset for {user:?}: {done}")),
-            Err(Refused::NotReplaced(why)) => {
+            Err(OfflineResetError::NotReplaced(why)) => {
                 self.log.error(format_args!("offline reset for {user:?}: {why}"))
             }
-            Err(refused @ (Refused::Response(_) | Refused::Paused { .. })) => {
+            Err(refused @ (OfflineResetError::Response(_) | OfflineResetError::Paused { .. })) => {
                 self.log.warning(format_args!("offline reset for {user:?}: {}", refused.text(&english)));
             }
-            Err(Refused::Mistyped(_) | Refused::ChallengeTyped | Refused::NoPassword) => {
+            Err(
+                OfflineResetError::Mistyped(_)
+                | OfflineResetError::ChallengeTyped
+                | OfflineResetError::NoPassword,
+            ) => {
                 self.log.detail(format_args!("offline reset for {user:?}: a typing error"));
             }
             // The name may be a password that was typed into the wrong field.
-            Err(Refused::Broken(why)) => self.log.error(format_args!("offline reset: {why}")),
+            Err(OfflineResetError::Internal(why)) => self.log.error(format_args!("offline reset: {why}")),
             Err(
-                refused @ (Refused::TurnedOff
-                | Refused::NotEnrolled
-                | Refused::NeverLoggedOn
-                | Refused::NotCached),
+                refused @ (OfflineResetError::Disabled
+                | OfflineResetError::NotEnrolled
+                | OfflineResetError::NeverLoggedOn
+                | OfflineResetError::NotCached),
             ) => {
                 self.log.warning(format_args!("offline reset: {}", refused.text(&english)));
             }

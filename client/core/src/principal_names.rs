@@ -1,46 +1,48 @@
 //! The UPNs of the users who have logged on here. Windows keeps only their account names, and a UPN may be any other text.
 
-use crate::Client;
-use crate::directory::{Directory, Scope, Search, escaped};
-use crate::store::StoreError;
+use crate::ClientContext;
+use crate::directory::{ClientDirectory, ClientSearch, ClientSearchScope, escaped};
+use crate::store::ClientStoreError;
 use crate::sync::SyncError;
 use std::collections::BTreeMap;
 use uuid::Uuid;
 
-const FILE: &str = "names.json";
+const NAMES_FILE: &str = "names.json";
 
 /// UPNs by `objectGUID`.
 pub type PrincipalNames = BTreeMap<Uuid, String>;
 
-impl Client<'_> {
+impl ClientContext<'_> {
     /// Reads the UPNs of these users in the computer's domain, and forgets all others.
     ///
     /// # Errors
     /// When the controller does not answer, or the file cannot be written.
     pub fn note_principal_names(
         &self,
-        directory: &mut dyn Directory,
+        directory: &mut dyn ClientDirectory,
         users: &[Uuid],
     ) -> Result<(), SyncError> {
-        const UPN: &str = "userPrincipalName";
+        const UPN_ATTRIBUTE: &str = "userPrincipalName";
         let mut names = PrincipalNames::new();
         if !users.is_empty() {
             let each: String =
                 users.iter().map(|user| format!("(objectGUID={})", escaped(user.to_bytes_le()))).collect();
             let base = directory.domain()?;
             let filter = format!("(|{each})");
-            let search = Search {
+            let search = ClientSearch {
                 base: &base,
-                scope: Scope::Subtree,
+                scope: ClientSearchScope::Subtree,
                 filter: &filter,
-                attributes: &["objectGUID", UPN],
+                attributes: &["objectGUID", UPN_ATTRIBUTE],
             };
             let found = directory.search(search)?;
-            names.extend(found.iter().filter_map(|user| Some((user.guid()?, user.text(UPN)?.to_owned()))));
+            names.extend(
+                found.iter().filter_map(|user| Some((user.guid()?, user.text(UPN_ATTRIBUTE)?.to_owned()))),
+            );
         }
         let files = self.store.lock()?;
-        if files.load(FILE).ok().flatten().as_ref() != Some(&names) {
-            files.save(FILE, &names)?;
+        if files.load(NAMES_FILE).ok().flatten().as_ref() != Some(&names) {
+            files.save(NAMES_FILE, &names)?;
         }
         Ok(())
     }
@@ -49,7 +51,7 @@ impl Client<'_> {
     ///
     /// # Errors
     /// When the file cannot be read.
-    pub fn principal_names(&self) -> Result<PrincipalNames, StoreError> {
-        Ok(self.store.lock()?.load(FILE)?.unwrap_or_default())
+    pub fn principal_names(&self) -> Result<PrincipalNames, ClientStoreError> {
+        Ok(self.store.lock()?.load(NAMES_FILE)?.unwrap_or_default())
     }
 }

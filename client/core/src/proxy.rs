@@ -3,19 +3,19 @@
 //! A proxy script is JavaScript, which is not run here. Only its string literals such as `PROXY host:port` and
 //! `DIRECT` are read. If there is only one, every path of the script returns it. Otherwise the result is an assumption.
 
-use crate::settings::{ProxyPlace, ProxySettings};
-use crate::target::Target;
+use crate::settings::{ProxySettings, ProxySource};
+use crate::target_url::TargetUrl;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Way {
+pub enum ProxyChoice {
     Direct,
     /// Through the proxy at this host and port.
-    Through(String, u16),
+    Proxy(String, u16),
 }
 
 /// What the settings say for one host.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Route<'s> {
+pub enum ProxyRoute<'s> {
     /// The host is reached without the proxy.
     Bypassed,
     Server(String, u16),
@@ -28,37 +28,37 @@ pub enum ProxyError {
     #[error("{0:?} does not contain a host and a port")]
     Server(String),
     #[error("a proxy is enabled, but group policy names neither a server nor a script")]
-    Unnamed,
+    Unspecified,
 }
 
 impl ProxySettings {
     /// # Errors
     /// When the host needs a proxy and the settings name none.
-    pub fn route(&self, target: &Target) -> Result<Route<'_>, ProxyError> {
+    pub fn route(&self, target: &TargetUrl) -> Result<ProxyRoute<'_>, ProxyError> {
         if self.bypass.iter().any(|pattern| matches(pattern, &target.host)) {
-            return Ok(Route::Bypassed);
+            return Ok(ProxyRoute::Bypassed);
         }
         match &self.place {
-            ProxyPlace::Server(server) => {
+            ProxySource::Server(server) => {
                 let (host, port) = place(server).ok_or_else(|| ProxyError::Server(server.clone()))?;
-                Ok(Route::Server(host, port))
+                Ok(ProxyRoute::Server(host, port))
             }
-            ProxyPlace::Script(script) => Ok(Route::Script(script)),
-            ProxyPlace::Unnamed => Err(ProxyError::Unnamed),
+            ProxySource::Script(script) => Ok(ProxyRoute::Script(script)),
+            ProxySource::Unspecified => Err(ProxyError::Unspecified),
         }
     }
 }
 
 /// What can be read from a proxy script without running it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Script {
+pub struct ProxyScript {
     /// All that it can return.
     pub results: Vec<String>,
     /// The first result that names a proxy, or else the first.
     pub taken: String,
 }
 
-impl Script {
+impl ProxyScript {
     /// `None` if it contains neither `PROXY host:port` nor `DIRECT`.
     #[must_use]
     pub fn read(text: &str) -> Option<Self> {
@@ -71,7 +71,7 @@ impl Script {
 
     /// The connections to try, in order.
     #[must_use]
-    pub fn ways(&self) -> Vec<Way> {
+    pub fn ways(&self) -> Vec<ProxyChoice> {
         self.taken.split(';').filter_map(way).collect()
     }
 }
@@ -90,14 +90,14 @@ fn matches(pattern: &str, host: &str) -> bool {
 /// Reads `http://HOST:PORT` or `HOST:PORT`.
 fn place(server: &str) -> Option<(String, u16)> {
     let url = if server.contains("://") { server.to_owned() } else { format!("http://{server}") };
-    Target::parse(&url).filter(|target| !target.is_tls).map(|target| (target.host, target.port))
+    TargetUrl::parse(&url).filter(|target| !target.is_tls).map(|target| (target.host, target.port))
 }
 
-fn way(entry: &str) -> Option<Way> {
+fn way(entry: &str) -> Option<ProxyChoice> {
     let mut words = entry.split_whitespace();
     match (words.next()?.to_ascii_uppercase().as_str(), words.next()) {
-        ("DIRECT", None) => Some(Way::Direct),
-        ("PROXY" | "HTTP", Some(server)) => place(server).map(|(host, port)| Way::Through(host, port)),
+        ("DIRECT", None) => Some(ProxyChoice::Direct),
+        ("PROXY" | "HTTP", Some(server)) => place(server).map(|(host, port)| ProxyChoice::Proxy(host, port)),
         _ => None,
     }
 }

@@ -3,17 +3,17 @@
 use qrcodegen::{QrCode, QrCodeEcc};
 
 /// The light modules around the code.
-const BORDER: i32 = 2;
+const QUIET_ZONE_MODULES: i32 = 2;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Qr(Vec<Vec<bool>>);
+pub struct QrMatrix(Vec<Vec<bool>>);
 
-impl Qr {
+impl QrMatrix {
     /// `None` if the text is too long.
     #[must_use]
     pub fn of(text: &str) -> Option<Self> {
         let code = QrCode::encode_text(text, QrCodeEcc::Low).ok()?;
-        let side = || -BORDER..code.size() + BORDER;
+        let side = || -QUIET_ZONE_MODULES..code.size() + QUIET_ZONE_MODULES;
         Some(Self(side().map(|y| side().map(|x| code.get_module(x, y)).collect()).collect()))
     }
 

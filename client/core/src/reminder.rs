@@ -4,21 +4,24 @@
 //! sealed profile says under which requirements it was made. The result is only a hint: the site decides by the sealed
 //! content, which no client can read.
 
-use crate::directory::{ANY, Directory, DirectoryError, Entry, Scope, Search, escaped};
-use crate::language::Language;
+use crate::directory::{
+    ClientDirectory, ClientDirectoryError, ClientEntry, ClientSearch, ClientSearchScope, MATCH_ALL_FILTER,
+    escaped,
+};
+use crate::language::UserLanguage;
 use crate::texts::Text;
 use passquorum_text::chunks;
 use serde::Deserialize;
 use std::fmt;
 
-const MIRROR: &str = "(&(objectClass=serviceConnectionPoint)(cn=_QPMStorageContainer))";
-const DOCUMENT: &str = "serviceBindingInformation";
+const MIRROR_FILTER: &str = "(&(objectClass=serviceConnectionPoint)(cn=_QPMStorageContainer))";
+const DOCUMENT_ATTRIBUTE: &str = "serviceBindingInformation";
 /// No computer, trust or managed service account.
-const USER: &str = "(sAMAccountType=805306368)";
+const USER_FILTER: &str = "(sAMAccountType=805306368)";
 
 /// What a client can report to its user.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Registration {
+pub enum RegistrationStatus {
     NotServed,
     MustRegister,
     /// The user made the profile under other requirements.
@@ -26,48 +29,48 @@ pub enum Registration {
     /// The user made the profile under the policy's present requirements.
     UpToDate,
     /// The client cannot find out, for this reason.
-    NotKnown(&'static str),
+    Unknown(&'static str),
 }
 
-impl Registration {
+impl RegistrationStatus {
     /// The reminder, if the user needs one.
     #[must_use]
-    pub fn reminder(&self, language: &Language) -> Option<&'static str> {
+    pub fn reminder(&self, language: &UserLanguage) -> Option<&'static str> {
         match self {
             Self::MustRegister => Some(Text::MustRegister.of(language)),
             Self::MustUpdate => Some(Text::MustUpdate.of(language)),
-            Self::NotServed | Self::UpToDate | Self::NotKnown(_) => None,
+            Self::NotServed | Self::UpToDate | Self::Unknown(_) => None,
         }
     }
 }
 
-impl fmt::Display for Registration {
+impl fmt::Display for RegistrationStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NotServed => f.write_str("no policy serves this user"),
             Self::MustRegister => f.write_str("the user must register"),
             Self::MustUpdate => f.write_str("the user must update the profile"),
             Self::UpToDate => f.write_str("the user's profile is up to date"),
-            Self::NotKnown(why) => write!(f, "whether the user must register is not known: {why}"),
+            Self::Unknown(why) => write!(f, "whether the user must register is not known: {why}"),
         }
     }
 }
 
 /// The part of the mirror's document that a client reads.
 #[derive(Deserialize)]
-struct Mirror {
+struct MirrorPolicies {
     realm: String,
-    policies: Vec<Policy>,
+    policies: Vec<PolicyRequirements>,
 }
 
 #[derive(Deserialize)]
-struct Policy {
-    scope: Vec<Served>,
+struct PolicyRequirements {
+    scope: Vec<ServedScope>,
     requirements: Option<String>,
 }
 
 #[derive(Deserialize)]
-struct Served {
+struct ServedScope {
     allowed_groups: Vec<String>,
     allowed_ous: Vec<String>,
     denied_groups: Vec<String>,
@@ -81,17 +84,17 @@ struct Served {
 /// # Errors
 /// When the controller does not answer or refuses.
 pub fn registration(
-    directory: &mut dyn Directory,
+    directory: &mut dyn ClientDirectory,
     account: &str,
     realm: Option<&str>,
-) -> Result<Registration, DirectoryError> {
-    use Registration::NotKnown;
+) -> Result<RegistrationStatus, ClientDirectoryError> {
+    use RegistrationStatus::Unknown;
     let domain = directory.domain()?;
     let Some(mirror) = mirror(directory, &domain, realm)? else {
-        return Ok(NotKnown("the domain holds no mirror that this account may read"));
+        return Ok(Unknown("the domain holds no mirror that this account may read"));
     };
     let Some(user) = find_user(directory, &domain, account)? else {
-        return Ok(NotKnown("the account is not found in the domain"));
+        return Ok(Unknown("the account is not found in the domain"));
     };
     for policy in &mirror.policies {
         for served in &policy.scope {
@@ -100,40 +103,48 @@ pub fn registration(
             }
             let attributes: Vec<&str> = served.profile_attributes.iter().map(String::as_str).collect();
             let Some(requirements) = policy.requirements.as_ref().filter(|_| !attributes.is_empty()) else {
-                return Ok(NotKnown("the realm does not say what it asks of a profile yet"));
+                return Ok(Unknown("the realm does not say what it asks of a profile yet"));
             };
-            let entry = directory.read(&user.dn, ANY, &attributes)?;
+            let entry = directory.read(&user.dn, MATCH_ALL_FILTER, &attributes)?;
             let held = attributes.iter().find_map(|name| entry.as_ref()?.values(name).next());
             return Ok(judge(requirements, held));
         }
     }
-    Ok(Registration::NotServed)
+    Ok(RegistrationStatus::NotServed)
 }
 
 /// Decides by the value of the profile attribute.
-fn judge(requirements: &str, held: Option<&[u8]>) -> Registration {
-    let Some(held) = held else { return Registration::MustRegister };
+fn judge(requirements: &str, held: Option<&[u8]>) -> RegistrationStatus {
+    let Some(held) = held else { return RegistrationStatus::MustRegister };
     match String::from_utf8_lossy(held).splitn(3, ':').collect::<Vec<_>>()[..] {
-        ["pq2", digest, _] if digest == requirements => Registration::UpToDate,
-        ["pq2", _, _] => Registration::MustUpdate,
-        ["pq1", _] => Registration::NotKnown("the profile does not say under which requirements it was made"),
-        _ => Registration::NotKnown("the attribute does not contain a profile"),
+        ["pq2", digest, _] if digest == requirements => RegistrationStatus::UpToDate,
+        ["pq2", _, _] => RegistrationStatus::MustUpdate,
+        ["pq1", _] => {
+            RegistrationStatus::Unknown("the profile does not say under which requirements it was made")
+        }
+        _ => RegistrationStatus::Unknown("the attribute does not contain a profile"),
     }
 }
 
 fn mirror(
-    directory: &mut dyn Directory,
+    directory: &mut dyn ClientDirectory,
     domain: &str,
     realm: Option<&str>,
-) -> Result<Option<Mirror>, DirectoryError> {
-    let search = Search { base: domain, scope: Scope::Subtree, filter: MIRROR, attributes: &["cn"] };
+) -> Result<Option<MirrorPolicies>, ClientDirectoryError> {
+    let search = ClientSearch {
+        base: domain,
+        scope: ClientSearchScope::Subtree,
+        filter: MIRROR_FILTER,
+        attributes: &["cn"],
+    };
     for found in directory.search(search)? {
         if is_below_an_account(directory, &found.dn, domain)? {
             continue;
         }
-        let entry = directory.read(&found.dn, ANY, &[DOCUMENT])?;
-        let document = entry.and_then(|entry| chunks::join(&entry.values(DOCUMENT).collect::<Vec<_>>()));
-        let mirror = document.and_then(|document| serde_json::from_slice::<Mirror>(&document).ok());
+        let entry = directory.read(&found.dn, MATCH_ALL_FILTER, &[DOCUMENT_ATTRIBUTE])?;
+        let document =
+            entry.and_then(|entry| chunks::join(&entry.values(DOCUMENT_ATTRIBUTE).collect::<Vec<_>>()));
+        let mirror = document.and_then(|document| serde_json::from_slice::<MirrorPolicies>(&document).ok());
         if mirror
             .as_ref()
             .is_some_and(|mirror| realm.is_none_or(|realm| realm.eq_ignore_ascii_case(&mirror.realm)))
@@ -146,12 +157,12 @@ fn mirror(
 
 /// Any computer can create objects below its account, and hide that account. So all above the object must be seen.
 fn is_below_an_account(
-    directory: &mut dyn Directory,
+    directory: &mut dyn ClientDirectory,
     dn: &str,
     domain: &str,
-) -> Result<bool, DirectoryError> {
+) -> Result<bool, ClientDirectoryError> {
     for above in ancestors(dn).take_while(|above| !above.eq_ignore_ascii_case(domain)) {
-        let entry = directory.read(above, ANY, &["objectClass"])?;
+        let entry = directory.read(above, MATCH_ALL_FILTER, &["objectClass"])?;
         let classes: Vec<_> = entry.iter().flat_map(|entry| entry.texts("objectClass")).collect();
         if classes.is_empty() || classes.iter().any(|class| class.eq_ignore_ascii_case("user")) {
             return Ok(true);
@@ -176,10 +187,10 @@ fn is_within(dn: &str, container: &str) -> bool {
 }
 
 fn find_user(
-    directory: &mut dyn Directory,
+    directory: &mut dyn ClientDirectory,
     domain: &str,
     account: &str,
-) -> Result<Option<Entry>, DirectoryError> {
+) -> Result<Option<ClientEntry>, ClientDirectoryError> {
     let names = match account.rsplit_once('@') {
         None => vec![("sAMAccountName", account.rsplit('\\').next().unwrap_or_default())],
         Some((name, suffix))
@@ -190,10 +201,11 @@ fn find_user(
         Some(_) => vec![("userPrincipalName", account)],
     };
     for (attribute, name) in names.into_iter().filter(|(_, name)| !name.is_empty()) {
-        let filter = format!("(&{USER}({attribute}={}))", escaped(name));
+        let filter = format!("(&{USER_FILTER}({attribute}={}))", escaped(name));
         let attributes = &["objectSid", "primaryGroupID"];
-        let search = Search { base: domain, scope: Scope::Subtree, filter: &filter, attributes };
-        if let Ok([user]) = <[Entry; 1]>::try_from(directory.search(search)?) {
+        let search =
+            ClientSearch { base: domain, scope: ClientSearchScope::Subtree, filter: &filter, attributes };
+        if let Ok([user]) = <[ClientEntry; 1]>::try_from(directory.search(search)?) {
             return Ok(Some(user));
         }
     }
@@ -202,11 +214,11 @@ fn find_user(
 
 /// As the realm decides: a denied group or OU that is gone keeps everybody out. Those of other domains do not count.
 fn serves(
-    directory: &mut dyn Directory,
+    directory: &mut dyn ClientDirectory,
     domain: &str,
-    served: &Served,
-    user: &Entry,
-) -> Result<bool, DirectoryError> {
+    served: &ServedScope,
+    user: &ClientEntry,
+) -> Result<bool, ClientDirectoryError> {
     // The names are as an administrator typed them.
     let own = |name: &&String| is_within(&name.replace(' ', "").replace(';', ","), domain);
     let mut belongs = |groups: &[String], ous: &[String]| {
@@ -216,9 +228,11 @@ fn serves(
         }
         for ou in ous.iter().filter(own) {
             // The controller returns the name in its own spelling.
-            all.push(directory.read(ou, ANY, &["objectGUID"])?.map(|ou| is_within(&user.dn, &ou.dn)));
+            all.push(
+                directory.read(ou, MATCH_ALL_FILTER, &["objectGUID"])?.map(|ou| is_within(&user.dn, &ou.dn)),
+            );
         }
-        Ok::<_, DirectoryError>(all)
+        Ok::<_, ClientDirectoryError>(all)
     };
     Ok(belongs(&served.allowed_groups, &served.allowed_ous)?.contains(&Some(true))
         && belongs(&served.denied_groups, &served.denied_ous)?.iter().all(|is_in| *is_in == Some(false)))
@@ -226,12 +240,12 @@ fn serves(
 
 /// Directly, through other groups, or through the primary group. `None` if there is no such group.
 fn is_member(
-    directory: &mut dyn Directory,
+    directory: &mut dyn ClientDirectory,
     domain: &str,
-    user: &Entry,
+    user: &ClientEntry,
     group: &str,
-) -> Result<Option<bool>, DirectoryError> {
-    let Some(group) = directory.read(group, ANY, &["objectSid"])? else { return Ok(None) };
+) -> Result<Option<bool>, ClientDirectoryError> {
+    let Some(group) = directory.read(group, MATCH_ALL_FILTER, &["objectSid"])? else { return Ok(None) };
     let chain = format!("(memberOf:1.2.840.113556.1.4.1941:={})", escaped(&group.dn));
     // Where the user's `memberOf` may not be read, the group's `member` still shows a direct member.
     let listed = format!("(member={})", escaped(&user.dn));
@@ -245,12 +259,17 @@ fn is_member(
         return Ok(Some(true));
     }
     let filter = format!("(&(objectSid={}){chain})", escaped(primary));
-    let search = Search { base: domain, scope: Scope::Subtree, filter: &filter, attributes: &["cn"] };
+    let search = ClientSearch {
+        base: domain,
+        scope: ClientSearchScope::Subtree,
+        filter: &filter,
+        attributes: &["cn"],
+    };
     Ok(Some(!directory.search(search)?.is_empty()))
 }
 
 /// Its SID is the user's with another relative id, which is the last four bytes (MS-DTYP 2.4.2.2).
-fn primary_group(user: &Entry) -> Option<Vec<u8>> {
+fn primary_group(user: &ClientEntry) -> Option<Vec<u8>> {
     let (domain, _) = user.values("objectSid").next()?.split_last_chunk::<4>()?;
     Some([domain, &user.text("primaryGroupID")?.parse::<u32>().ok()?.to_le_bytes()].concat())
 }

@@ -1,8 +1,8 @@
 //! The settings of a client: the values of our administrative template (`ops/admx`).
 //!
-//! A platform reads them into [`Values`], from TOML or from the registry. All checks are here.
+//! A platform reads them into [`PolicyValues`], from TOML or from the registry. All checks are here.
 
-use crate::language::{Language, Texts};
+use crate::language::{PolicyTexts, UserLanguage};
 use crate::texts::Text;
 use passquorum_text::with_lookalike;
 use std::collections::BTreeMap;
@@ -11,7 +11,7 @@ use std::time::Duration;
 use uuid::Uuid;
 
 /// Every value of the template. A test compares this list with the template.
-pub const NAMES: [&str; 24] = [
+pub const SETTING_NAMES: [&str; 24] = [
     "SelfServiceUrl",
     "OverrideUrl",
     "RealmAffinity",
@@ -39,7 +39,7 @@ pub const NAMES: [&str; 24] = [
 ];
 
 /// The values that decide which page a client reaches.
-const ROUTE: [&str; 9] = [
+const ROUTE_SETTINGS: [&str; 9] = [
     "SelfServiceUrl",
     "OverrideUrl",
     "RealmAffinity",
@@ -51,16 +51,16 @@ const ROUTE: [&str; 9] = [
     "ProxyDirectFallback",
 ];
 
-/// The names that are subkeys in the registry, and become a [`Value::Table`].
-pub const TABLES: [&str; 4] = ["TileTexts", "LinkTexts", "OfflineResetTexts", "SharedSecretReaders"];
+/// The names that are subkeys in the registry, and become a [`PolicyValue::Table`].
+pub const TABLE_SETTINGS: [&str; 4] = ["TileTexts", "LinkTexts", "OfflineResetTexts", "SharedSecretReaders"];
 
 /// How many URLs a client tries, unless group policy sets another number.
-pub const ATTEMPTS: u32 = 5;
+pub const DEFAULT_ATTEMPTS: u32 = 5;
 /// The default of both intervals.
-const MINUTES: u32 = 5;
+const DEFAULT_INTERVAL_MINUTES: u32 = 5;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Value {
+pub enum PolicyValue {
     Text(String),
     /// A switch is 1 or 0, as in the registry.
     Number(i64),
@@ -70,11 +70,11 @@ pub enum Value {
     Other,
 }
 
-/// The values that are set, by their names in [`NAMES`].
-pub type Values = BTreeMap<String, Value>;
+/// The values that are set, by their names in [`SETTING_NAMES`].
+pub type PolicyValues = BTreeMap<String, PolicyValue>;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Settings {
+pub struct ClientSettings {
     /// Used when no service connection point can be read.
     pub url: Option<String>,
     /// Used instead of any service connection point.
@@ -97,17 +97,17 @@ pub struct Settings {
     /// The time between two reminders. `None` if they are turned off.
     pub reminders: Option<Duration>,
     pub offline_reset: bool,
-    pub tile_texts: Texts,
-    pub link_texts: Texts,
-    pub offline_texts: Texts,
-    pub log_level: Level,
+    pub tile_texts: PolicyTexts,
+    pub link_texts: PolicyTexts,
+    pub offline_texts: PolicyTexts,
+    pub log_level: ClientLogLevel,
     /// `None` for the platform's own.
     pub log_folder: Option<PathBuf>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ProxySettings {
-    pub place: ProxyPlace,
+    pub place: ProxySource,
     /// Hosts that are reached without the proxy. `*` matches any text.
     pub bypass: Vec<String>,
     /// Whether the client connects directly when the proxy cannot be reached.
@@ -115,44 +115,47 @@ pub struct ProxySettings {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum ProxyPlace {
+pub enum ProxySource {
     /// `http://HOST:PORT` or `HOST:PORT`.
     Server(String),
     /// The address of a proxy script.
     Script(String),
     /// Group policy enables a proxy but does not name it.
-    Unnamed,
+    Unspecified,
 }
 
-impl Default for Settings {
+impl Default for ClientSettings {
     fn default() -> Self {
-        Self::of(&Values::new()).0
+        Self::of(&PolicyValues::new()).0
     }
 }
 
 /// What is wrong with a settings file or a value.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum SettingsError {
+pub enum ClientSettingsError {
     #[error("it is not TOML: {0}")]
-    Form(String),
+    Syntax(String),
     #[error("{0}: the template has no such value")]
     Unknown(String),
     /// A value has the wrong type.
     #[error("{0}: use {1}")]
-    Kind(&'static str, &'static str),
+    InvalidValue(&'static str, &'static str),
 }
 
-impl Settings {
+impl ClientSettings {
     /// The settings, and what is wrong with the values. A wrong value has its default.
     #[must_use]
-    pub fn of(values: &Values) -> (Self, Vec<SettingsError>) {
-        let unknown = values.keys().filter(|name| !NAMES.contains(&name.as_str()));
-        let mut read = Reader { values, errors: unknown.cloned().map(SettingsError::Unknown).collect() };
+    pub fn of(values: &PolicyValues) -> (Self, Vec<ClientSettingsError>) {
+        let unknown = values.keys().filter(|name| !SETTING_NAMES.contains(&name.as_str()));
+        let mut read = PolicyValueReader {
+            values,
+            errors: unknown.cloned().map(ClientSettingsError::Unknown).collect(),
+        };
         let recurrence = read.minutes("ToastRecurrenceMinutes");
         let settings = Self {
             attempts: read
                 .number("MaximumConnectionAttempts", 100, "a number from 1 to 100")
-                .unwrap_or(ATTEMPTS),
+                .unwrap_or(DEFAULT_ATTEMPTS),
             url: read.text("SelfServiceUrl"),
             override_url: read.text("OverrideUrl"),
             affinity: read.text("RealmAffinity"),
@@ -168,7 +171,9 @@ impl Settings {
             tile_texts: read.texts("TileTexts"),
             link_texts: read.texts("LinkTexts"),
             offline_texts: read.texts("OfflineResetTexts"),
-            log_level: read.parsed("LogLevel", Level::NAMES, Level::named).unwrap_or_default(),
+            log_level: read
+                .parsed("LogLevel", ClientLogLevel::NAMES, ClientLogLevel::named)
+                .unwrap_or_default(),
             log_folder: read.text("LogFolder").map(PathBuf::from),
         };
         (settings, read.errors)
@@ -178,7 +183,7 @@ impl Settings {
     ///
     /// # Errors
     /// The text is not TOML, a value is not in the template, or a value has the wrong type.
-    pub fn read(text: &str) -> Result<Self, SettingsError> {
+    pub fn read(text: &str) -> Result<Self, ClientSettingsError> {
         let (settings, errors) = Self::of(&values_of_text(text)?);
         errors.into_iter().next().map_or(Ok(settings), Err)
     }
@@ -187,10 +192,9 @@ impl Settings {
     ///
     /// # Errors
     /// As [`Self::read`], but a wrong type counts only for those values.
-    pub fn read_route(text: &str) -> Result<Self, SettingsError> {
+    pub fn read_route(text: &str) -> Result<Self, ClientSettingsError> {
         let (settings, errors) = Self::of(&values_of_text(text)?);
-        let is_ignored =
-            |error: &SettingsError| matches!(error, SettingsError::Kind(name, _) if !ROUTE.contains(name));
+        let is_ignored = |error: &ClientSettingsError| matches!(error, ClientSettingsError::InvalidValue(name, _) if !ROUTE_SETTINGS.contains(name));
         errors.into_iter().find(|error| !is_ignored(error)).map_or(Ok(settings), Err)
     }
 
@@ -198,40 +202,45 @@ impl Settings {
     ///
     /// # Errors
     /// As [`Self::read`].
-    pub fn read_bytes(bytes: &[u8]) -> Result<Self, SettingsError> {
-        let decoded = passquorum_text::decode(bytes).map_err(|why| SettingsError::Form(why.to_string()))?;
+    pub fn read_bytes(bytes: &[u8]) -> Result<Self, ClientSettingsError> {
+        let decoded =
+            passquorum_text::decode(bytes).map_err(|why| ClientSettingsError::Syntax(why.to_string()))?;
         Self::read(&decoded.text)
     }
 
     #[must_use]
-    pub fn tile_text(&self, language: &Language) -> &str {
+    pub fn tile_text(&self, language: &UserLanguage) -> &str {
         self.tile_texts.pick(language).unwrap_or(Text::Link.of(language))
     }
 
     #[must_use]
-    pub fn link_text(&self, language: &Language) -> &str {
+    pub fn link_text(&self, language: &UserLanguage) -> &str {
         self.link_texts.pick(language).unwrap_or(Text::Link.of(language))
     }
 
     #[must_use]
-    pub fn offline_text(&self, language: &Language) -> &str {
+    pub fn offline_text(&self, language: &UserLanguage) -> &str {
         self.offline_texts.pick(language).unwrap_or(Text::OfflineReset.of(language))
     }
 }
 
-fn values_of_text(text: &str) -> Result<Values, SettingsError> {
+fn values_of_text(text: &str) -> Result<PolicyValues, ClientSettingsError> {
     let table: toml::Table = text.parse().map_err(|error: toml::de::Error| {
-        SettingsError::Form(with_lookalike(&error.to_string(), text, error.span().unwrap_or_default().start))
+        ClientSettingsError::Syntax(with_lookalike(
+            &error.to_string(),
+            text,
+            error.span().unwrap_or_default().start,
+        ))
     })?;
     let value = |value| match value {
-        toml::Value::String(text) => Value::Text(text),
-        toml::Value::Integer(number) => Value::Number(number),
-        toml::Value::Boolean(is_on) => Value::Number(is_on.into()),
+        toml::Value::String(text) => PolicyValue::Text(text),
+        toml::Value::Integer(number) => PolicyValue::Number(number),
+        toml::Value::Boolean(is_on) => PolicyValue::Number(is_on.into()),
         toml::Value::Table(table) => {
             let texts = table.into_iter().map(|(name, text)| Some((name, text.as_str()?.to_owned())));
-            texts.collect::<Option<_>>().map_or(Value::Other, Value::Table)
+            texts.collect::<Option<_>>().map_or(PolicyValue::Other, PolicyValue::Table)
         }
-        _ => Value::Other,
+        _ => PolicyValue::Other,
     };
     Ok(table.into_iter().map(|(name, any)| (name, value(any))).collect())
 }
@@ -242,21 +251,21 @@ pub fn bypass(list: &str) -> Vec<String> {
     list.split(';').map(|host| host.trim().to_ascii_lowercase()).filter(|host| !host.is_empty()).collect()
 }
 
-struct Reader<'v> {
-    values: &'v Values,
-    errors: Vec<SettingsError>,
+struct PolicyValueReader<'v> {
+    values: &'v PolicyValues,
+    errors: Vec<ClientSettingsError>,
 }
 
-impl Reader<'_> {
+impl PolicyValueReader<'_> {
     fn take<T>(
         &mut self,
         name: &'static str,
         kind: &'static str,
-        read: impl Fn(&Value) -> Option<T>,
+        read: impl Fn(&PolicyValue) -> Option<T>,
     ) -> Option<T> {
         let taken = read(self.values.get(name)?);
         if taken.is_none() {
-            self.errors.push(SettingsError::Kind(name, kind));
+            self.errors.push(ClientSettingsError::InvalidValue(name, kind));
         }
         taken
     }
@@ -268,9 +277,9 @@ impl Reader<'_> {
         kind: &'static str,
         parse: fn(&str) -> Option<T>,
     ) -> Option<T> {
-        let read = |value: &Value| match value {
-            Value::Text(text) if text.trim().is_empty() => Some(None),
-            Value::Text(text) => parse(text.trim()).map(Some),
+        let read = |value: &PolicyValue| match value {
+            PolicyValue::Text(text) if text.trim().is_empty() => Some(None),
+            PolicyValue::Text(text) => parse(text.trim()).map(Some),
             _ => None,
         };
         self.take(name, kind, read).flatten()
@@ -282,18 +291,22 @@ impl Reader<'_> {
 
     fn number(&mut self, name: &'static str, most: u32, kind: &'static str) -> Option<u32> {
         self.take(name, kind, |value| match value {
-            Value::Number(number) => u32::try_from(*number).ok().filter(|number| (1..=most).contains(number)),
+            PolicyValue::Number(number) => {
+                u32::try_from(*number).ok().filter(|number| (1..=most).contains(number))
+            }
             _ => None,
         })
     }
 
     fn minutes(&mut self, name: &'static str) -> Duration {
-        Duration::from_mins(self.number(name, 1440, "a number from 1 to 1440").unwrap_or(MINUTES).into())
+        Duration::from_mins(
+            self.number(name, 1440, "a number from 1 to 1440").unwrap_or(DEFAULT_INTERVAL_MINUTES).into(),
+        )
     }
 
     fn switch(&mut self, name: &'static str) -> Option<bool> {
         self.take(name, "true or false", |value| match value {
-            Value::Number(number @ (0 | 1)) => Some(*number == 1),
+            PolicyValue::Number(number @ (0 | 1)) => Some(*number == 1),
             _ => None,
         })
     }
@@ -302,9 +315,9 @@ impl Reader<'_> {
         self.switch(name).unwrap_or(false)
     }
 
-    fn texts(&mut self, name: &'static str) -> Texts {
-        let read = |value: &Value| match value {
-            Value::Table(table) => Some(Texts::of(table)),
+    fn texts(&mut self, name: &'static str) -> PolicyTexts {
+        let read = |value: &PolicyValue| match value {
+            PolicyValue::Table(table) => Some(PolicyTexts::of(table)),
             _ => None,
         };
         self.take(name, "texts by language, such as { en = \"Help\", de = \"Hilfe\" }", read)
@@ -316,9 +329,9 @@ impl Reader<'_> {
             return None;
         }
         let place = match (self.text("ProxyServer"), self.text("ProxyScriptUrl")) {
-            (Some(server), _) => ProxyPlace::Server(server),
-            (None, Some(script)) => ProxyPlace::Script(script),
-            (None, None) => ProxyPlace::Unnamed,
+            (Some(server), _) => ProxySource::Server(server),
+            (None, Some(script)) => ProxySource::Script(script),
+            (None, None) => ProxySource::Unspecified,
         };
         let bypass = self.text("ProxyBypass").map(|list| bypass(&list)).unwrap_or_default();
         Some(ProxySettings { place, bypass, direct_fallback: self.is_on("ProxyDirectFallback") })
@@ -327,7 +340,7 @@ impl Reader<'_> {
 
 /// Each level includes those before it.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Level {
+pub enum ClientLogLevel {
     None,
     Error,
     Warning,
@@ -336,7 +349,7 @@ pub enum Level {
     All,
 }
 
-impl Level {
+impl ClientLogLevel {
     pub(crate) const NAMES: &str = "None, Error, Warning, Info or All";
 
     pub(crate) fn named(name: &str) -> Option<Self> {
@@ -353,20 +366,24 @@ mod tests {
     fn a_file_has_the_values_of_the_template_and_no_others() {
         let text = "OverrideUrl = ' https://a/PMUser/ '\nEnableProxy = 1\nProxyServer = 'http://p:8080'\n\
                     ProxyBypass = '*.Corp; b'\nTileTexts = { en = 'x' }\nMaximumConnectionAttempts = 3\n";
-        let settings = Settings::read(text).unwrap();
+        let settings = ClientSettings::read(text).unwrap();
         assert_eq!(settings.override_url.as_deref(), Some("https://a/PMUser/"));
         assert_eq!(settings.attempts, 3);
         let proxy = settings.proxy.unwrap();
-        assert_eq!(proxy.place, ProxyPlace::Server("http://p:8080".to_owned()));
+        assert_eq!(proxy.place, ProxySource::Server("http://p:8080".to_owned()));
         assert_eq!((proxy.bypass, proxy.direct_fallback), (vec!["*.corp".to_owned(), "b".to_owned()], false));
-        assert_eq!(Settings::read("ProxyServer = 'p:1'").unwrap(), Settings::default(), "it is not enabled");
+        assert_eq!(
+            ClientSettings::read("ProxyServer = 'p:1'").unwrap(),
+            ClientSettings::default(),
+            "it is not enabled"
+        );
         for (bad, what) in [
             ("Nonsense = 1", "Nonsense: the template has no such value"),
             ("OverrideUrl = 5", "OverrideUrl: use a text"),
             ("MaximumConnectionAttempts = 0", "MaximumConnectionAttempts: use a number from 1 to 100"),
             ("EnableProxy = 'yes'", "EnableProxy: use true or false"),
         ] {
-            assert_eq!(Settings::read(bad).unwrap_err().to_string(), what);
+            assert_eq!(ClientSettings::read(bad).unwrap_err().to_string(), what);
         }
     }
 
@@ -374,11 +391,11 @@ mod tests {
     fn a_diagnosis_ignores_wrong_values_that_do_not_decide_the_way_to_the_site() {
         let text =
             "OverrideUrl = 'https://a/'\nToastRecurrenceMinutes = 0\nTileTexts = 'x'\nSeparateTile = 'yes'";
-        assert_eq!(Settings::read_route(text).unwrap().override_url.as_deref(), Some("https://a/"));
-        assert!(Settings::read(text).is_err());
+        assert_eq!(ClientSettings::read_route(text).unwrap().override_url.as_deref(), Some("https://a/"));
+        assert!(ClientSettings::read(text).is_err());
         for bad in ["Nonsense = 1", "OverrideUrl = 5", "MaximumConnectionAttempts = 0", "EnableProxy = 'yes'"]
         {
-            assert!(Settings::read_route(bad).is_err(), "{bad}");
+            assert!(ClientSettings::read_route(bad).is_err(), "{bad}");
         }
     }
 }

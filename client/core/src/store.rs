@@ -1,8 +1,8 @@
 //! What a client keeps on its disk. Each file is replaced whole and durably, so a crash leaves the old or the new.
 
-use crate::choice;
-use crate::settings::Settings;
-use crate::target::Target;
+use crate::settings::ClientSettings;
+use crate::site_selection;
+use crate::target_url::TargetUrl;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::fs::{self, File, OpenOptions};
@@ -10,22 +10,22 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use zeroize::Zeroizing;
 
-const FORMAT: u32 = 1;
+const FORMAT_VERSION: u32 = 1;
 
 #[derive(Debug, thiserror::Error)]
-pub enum StoreError {
+pub enum ClientStoreError {
     #[error("cannot use {path}: {1}; check the rights and the free space", path = .0.display())]
     Io(PathBuf, #[source] io::Error),
     #[error("{path} is damaged; connect the computer to the domain, and the client replaces it", path = .0.display())]
     Damaged(PathBuf),
     #[error("{path} has format {1}, which a newer client wrote; upgrade the client or delete the file", path = .0.display())]
-    Newer(PathBuf, u32),
+    FormatTooNew(PathBuf, u32),
 }
 
 /// What the last sync learnt about the site. Every user may read it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub struct Remembered {
+pub struct SiteCache {
     /// The URLs of the usable points, in order.
     pub point_urls: Vec<String>,
     /// The realm of the first of these points that names one.
@@ -34,36 +34,36 @@ pub struct Remembered {
     pub synced: u64,
 }
 
-impl Remembered {
+impl SiteCache {
     /// The URLs to try, in order. All begin with `https://` or `http://`.
     #[must_use]
-    pub fn urls(&self, settings: &Settings) -> Vec<String> {
-        let urls = choice::urls(settings, &self.point_urls).into_iter().flat_map(|(_, urls)| urls);
-        urls.filter(|url| Target::parse(url).is_some()).collect()
+    pub fn urls(&self, settings: &ClientSettings) -> Vec<String> {
+        let urls = site_selection::urls(settings, &self.point_urls).into_iter().flat_map(|(_, urls)| urls);
+        urls.filter(|url| TargetUrl::parse(url).is_some()).collect()
     }
 }
 
 #[derive(Debug, Clone)]
-pub struct Store {
+pub struct ClientStore {
     folder: PathBuf,
     public: PathBuf,
 }
 
 #[derive(Serialize, Deserialize)]
-struct Versioned<T> {
+struct VersionedFile<T> {
     format: u32,
     content: T,
 }
 
 /// The files of the private folder. No other process reads or writes them while this exists.
-pub(crate) struct Locked<'s> {
+pub(crate) struct LockedStore<'s> {
     folder: &'s Path,
     _lock: File,
 }
 
-impl Store {
+impl ClientStore {
     /// `folder` holds the keys. On Windows the caller must create it so that only the system can use it. `public` is
-    /// the file of [`Remembered`], in another folder. Touches no file yet.
+    /// the file of [`SiteCache`], in another folder. Touches no file yet.
     pub fn new(folder: impl Into<PathBuf>, public: impl Into<PathBuf>) -> Self {
         Self { folder: folder.into(), public: public.into() }
     }
@@ -72,60 +72,62 @@ impl Store {
     ///
     /// # Errors
     /// When the file cannot be read.
-    pub fn remembered(&self) -> Result<Remembered, StoreError> {
+    pub fn remembered(&self) -> Result<SiteCache, ClientStoreError> {
         Ok(load(&self.public)?.unwrap_or_default())
     }
 
-    pub(crate) fn remember(&self, remembered: &Remembered) -> Result<(), StoreError> {
-        save(&self.public, remembered, Readers::All)
+    pub(crate) fn remember(&self, remembered: &SiteCache) -> Result<(), ClientStoreError> {
+        save(&self.public, remembered, ReadAccess::All)
     }
 
     /// Never hold this while waiting for a person or the network.
-    pub(crate) fn lock(&self) -> Result<Locked<'_>, StoreError> {
-        Ok(Locked { folder: &self.folder, _lock: self.wait_for("state.lock")? })
+    pub(crate) fn lock(&self) -> Result<LockedStore<'_>, ClientStoreError> {
+        Ok(LockedStore { folder: &self.folder, _lock: self.wait_for("state.lock")? })
     }
 
     /// Keeps a second sync waiting, but no logon.
-    pub(crate) fn lock_for_sync(&self) -> Result<File, StoreError> {
+    pub(crate) fn lock_for_sync(&self) -> Result<File, ClientStoreError> {
         self.wait_for("sync.lock")
     }
 
-    fn wait_for(&self, name: &str) -> Result<File, StoreError> {
+    fn wait_for(&self, name: &str) -> Result<File, ClientStoreError> {
         let path = self.folder.join(name);
-        let file = make_folder_of(&path, Readers::Owner).and_then(|()| lock_file(&path));
-        file.and_then(|file| file.lock().map(|()| file)).map_err(|why| StoreError::Io(path, why))
+        let file = make_folder_of(&path, ReadAccess::Owner).and_then(|()| lock_file(&path));
+        file.and_then(|file| file.lock().map(|()| file)).map_err(|why| ClientStoreError::Io(path, why))
     }
 }
 
-impl Locked<'_> {
-    pub(crate) fn load<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, StoreError> {
+impl LockedStore<'_> {
+    pub(crate) fn load<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, ClientStoreError> {
         load(&self.folder.join(name))
     }
 
-    pub(crate) fn save(&self, name: &str, content: &impl Serialize) -> Result<(), StoreError> {
-        save(&self.folder.join(name), content, Readers::Owner)
+    pub(crate) fn save(&self, name: &str, content: &impl Serialize) -> Result<(), ClientStoreError> {
+        save(&self.folder.join(name), content, ReadAccess::Owner)
     }
 }
 
-fn load<T: DeserializeOwned>(path: &Path) -> Result<Option<T>, StoreError> {
+fn load<T: DeserializeOwned>(path: &Path) -> Result<Option<T>, ClientStoreError> {
     let bytes = match fs::read(path) {
         Ok(bytes) => Zeroizing::new(bytes),
         Err(why) if why.kind() == io::ErrorKind::NotFound => return Ok(None),
-        Err(why) => return Err(StoreError::Io(path.to_owned(), why)),
+        Err(why) => return Err(ClientStoreError::Io(path.to_owned(), why)),
     };
     // The parser's error could quote a key.
-    let damaged = |_| StoreError::Damaged(path.to_owned());
-    match serde_json::from_slice::<Versioned<serde::de::IgnoredAny>>(&bytes).map_err(damaged)?.format {
-        ..=FORMAT => Ok(Some(serde_json::from_slice::<Versioned<T>>(&bytes).map_err(damaged)?.content)),
-        newer => Err(StoreError::Newer(path.to_owned(), newer)),
+    let damaged = |_| ClientStoreError::Damaged(path.to_owned());
+    match serde_json::from_slice::<VersionedFile<serde::de::IgnoredAny>>(&bytes).map_err(damaged)?.format {
+        ..=FORMAT_VERSION => {
+            Ok(Some(serde_json::from_slice::<VersionedFile<T>>(&bytes).map_err(damaged)?.content))
+        }
+        newer => Err(ClientStoreError::FormatTooNew(path.to_owned(), newer)),
     }
 }
 
-fn save(path: &Path, content: &impl Serialize, readers: Readers) -> Result<(), StoreError> {
+fn save(path: &Path, content: &impl Serialize, readers: ReadAccess) -> Result<(), ClientStoreError> {
     let write = || {
         // Large enough never to grow, which would leave a copy of the keys behind.
         let mut bytes = Zeroizing::new(Vec::with_capacity(8192));
-        serde_json::to_writer(&mut *bytes, &Versioned { format: FORMAT, content })?;
+        serde_json::to_writer(&mut *bytes, &VersionedFile { format: FORMAT_VERSION, content })?;
         make_folder_of(path, readers)?;
         let draft = path.with_extension("new");
         // A crash may have left one.
@@ -138,16 +140,16 @@ fn save(path: &Path, content: &impl Serialize, readers: Readers) -> Result<(), S
         fs::rename(&draft, path)?;
         sync_name(path)
     };
-    write().map_err(|why| StoreError::Io(path.to_owned(), why))
+    write().map_err(|why| ClientStoreError::Io(path.to_owned(), why))
 }
 
 #[derive(Clone, Copy)]
-pub(crate) enum Readers {
+pub(crate) enum ReadAccess {
     Owner,
     All,
 }
 
-impl Readers {
+impl ReadAccess {
     fn mode(self) -> u32 {
         match self {
             Self::Owner => 0o700,
@@ -158,19 +160,19 @@ impl Readers {
 
 /// A lock on it ends when it is closed, also by a crash.
 pub(crate) fn lock_file(path: &Path) -> io::Result<File> {
-    options(Readers::Owner).write(true).create(true).truncate(false).open(path)
+    options(ReadAccess::Owner).write(true).create(true).truncate(false).open(path)
 }
 
-pub(crate) fn make_folder_of(file: &Path, readers: Readers) -> io::Result<()> {
+pub(crate) fn make_folder_of(file: &Path, readers: ReadAccess) -> io::Result<()> {
     let is_missing = |folder: &&Path| !folder.as_os_str().is_empty() && !folder.is_dir();
     let Some(folder) = file.parent().filter(is_missing) else { return Ok(()) };
-    make_folder_of(folder, Readers::All)?;
+    make_folder_of(folder, ReadAccess::All)?;
     fs::create_dir_all(folder)?;
     allow(folder, readers.mode())
 }
 
 #[cfg(unix)]
-pub(crate) fn options(readers: Readers) -> OpenOptions {
+pub(crate) fn options(readers: ReadAccess) -> OpenOptions {
     let mut options = OpenOptions::new();
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, readers.mode() & 0o666);
     options
@@ -189,7 +191,7 @@ fn sync_name(path: &Path) -> io::Result<()> {
 
 /// On Windows a file inherits the rights of its folder.
 #[cfg(not(unix))]
-pub(crate) fn options(_: Readers) -> OpenOptions {
+pub(crate) fn options(_: ReadAccess) -> OpenOptions {
     OpenOptions::new()
 }
 

@@ -8,17 +8,17 @@ mod reminder;
 mod settings;
 mod sync;
 
-use crate::log::Log;
+use crate::log::ClientLog;
 use crate::offline::CachedLogon;
-use crate::offline::{CachedLogons, LogonError, Prompt};
-use crate::settings::{Level, Settings};
-use crate::store::Store;
-use crate::sync::{Outcome, SyncError};
-use crate::{Challenge, Client, Machine, Moment};
+use crate::offline::{CachedLogons, ChallengePrompt, LogonError};
+use crate::settings::{ClientLogLevel, ClientSettings};
+use crate::store::ClientStore;
+use crate::sync::{SyncError, SyncOutcome};
+use crate::{Challenge, ClientContext, ClientPlatform, ClockReading};
 use directory::Memory;
 use passquorum_offline::keys::SecretKey;
-use passquorum_offline::pairing::Pairing;
-use passquorum_offline::record::{Enrolment, Offer};
+use passquorum_offline::pairing::PairingKey;
+use passquorum_offline::record::{ComputerEnrolment, OfflineOffer};
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -35,12 +35,12 @@ const BOB: Uuid = Uuid::from_u128(2);
 const DAY: u64 = 24 * 60 * 60;
 
 struct Hardware {
-    now: Moment,
+    now: ClockReading,
     draws: Cell<u64>,
 }
 
-impl Machine for Hardware {
-    fn now(&self) -> std::io::Result<Moment> {
+impl ClientPlatform for Hardware {
+    fn now(&self) -> std::io::Result<ClockReading> {
         Ok(self.now)
     }
 
@@ -76,15 +76,20 @@ impl CachedLogons for Cache {
 /// A laptop, on which Alice and Bob have logged on.
 struct Laptop {
     folder: tempfile::TempDir,
-    settings: Settings,
-    store: Store,
+    settings: ClientSettings,
+    store: ClientStore,
     hardware: Hardware,
-    log: Log,
+    log: ClientLog,
 }
 
 impl Laptop {
-    fn client(&self) -> Client<'_> {
-        Client { settings: &self.settings, store: &self.store, machine: &self.hardware, log: &self.log }
+    fn client(&self) -> ClientContext<'_> {
+        ClientContext {
+            settings: &self.settings,
+            store: &self.store,
+            machine: &self.hardware,
+            log: &self.log,
+        }
     }
 
     fn path(&self, name: &str) -> PathBuf {
@@ -106,11 +111,15 @@ impl World {
     /// The realm `r` offers its key 1.
     fn new() -> Self {
         let folder = tempfile::tempdir().unwrap();
-        let settings = Settings { offline_reset: true, log_level: Level::All, ..Settings::default() };
-        let now = Moment { boot: Uuid::from_u128(1), uptime: 100, calendar: 1_800_000_000 };
+        let settings = ClientSettings {
+            offline_reset: true,
+            log_level: ClientLogLevel::All,
+            ..ClientSettings::default()
+        };
+        let now = ClockReading { boot: Uuid::from_u128(1), uptime: 100, calendar: 1_800_000_000 };
         let laptop = Laptop {
-            store: Store::new(folder.path().join("state"), folder.path().join("public/site.json")),
-            log: Log::new(&settings, &folder.path().join("log"), "client"),
+            store: ClientStore::new(folder.path().join("state"), folder.path().join("public/site.json")),
+            log: ClientLog::new(&settings, &folder.path().join("log"), "client"),
             hardware: Hardware { now, draws: Cell::new(7) },
             settings,
             folder,
@@ -125,7 +134,7 @@ impl World {
 
     fn enrolled() -> Self {
         let mut world = Self::new();
-        assert_eq!(world.sync().unwrap(), Outcome::Enrolled);
+        assert_eq!(world.sync().unwrap(), SyncOutcome::Enrolled);
         world
     }
 
@@ -137,20 +146,21 @@ impl World {
     }
 
     /// Writes a point with the present time.
-    fn point(&mut self, dn: &str, realm: &str, offer: Option<Offer>) {
+    fn point(&mut self, dn: &str, realm: &str, offer: Option<OfflineOffer>) {
         let now = time::OffsetDateTime::from_unix_timestamp(self.laptop.hardware.now.calendar.cast_signed());
         let mut keywords = vec![
             format!("CONFIGURATION.SERVER_URLS=https://{realm}.corp.example:8443/PMUser/"),
             format!("CONFIGURATION.TIME_STAMP={}", now.unwrap().format(&Rfc3339).unwrap()),
             format!("passquorum.realm={realm}"),
         ];
-        keywords.extend(offer.iter().flat_map(Offer::keywords));
+        keywords.extend(offer.iter().flat_map(OfflineOffer::keywords));
         self.directory.set(dn, "objectClass", &["serviceConnectionPoint"]);
         self.directory.set(dn, "keywords", &keywords);
     }
 
     fn offer(&mut self, realm: &str, key: u8) {
-        let offer = Offer { key: realm_key(key).public(), origin: Some("https://pw.example".to_owned()) };
+        let offer =
+            OfflineOffer { key: realm_key(key).public(), origin: Some("https://pw.example".to_owned()) };
         self.point(&format!("CN={realm},{POINTS}"), realm, Some(offer));
     }
 
@@ -159,24 +169,26 @@ impl World {
         self.laptop.hardware.now.calendar += seconds;
     }
 
-    fn sync(&mut self) -> Result<Outcome, SyncError> {
+    fn sync(&mut self) -> Result<SyncOutcome, SyncError> {
         self.laptop.client().sync(&mut self.directory, "laptop7", "test 1.0").map(|synced| synced.outcome)
     }
 
-    fn published(&self) -> Option<Enrolment> {
-        Enrolment::read(&self.directory.texts(ENROLMENT, "keywords"))
+    fn published(&self) -> Option<ComputerEnrolment> {
+        ComputerEnrolment::read(&self.directory.texts(ENROLMENT, "keywords"))
     }
 
-    fn begin(&mut self) -> Prompt {
+    fn begin(&mut self) -> ChallengePrompt {
         self.laptop.client().begin(&mut self.cache, "alice").unwrap()
     }
 
     /// What the realm derives from the directory alone.
-    fn pairing_at_realm(&self, challenge: Challenge) -> Option<Pairing> {
+    fn pairing_at_realm(&self, challenge: Challenge) -> Option<PairingKey> {
         let guid = self.directory.entry(ACCOUNT).guid()?;
         self.published()?.keys.iter().find_map(|keys| {
             let own = (1..10).map(realm_key).find(|key| key.public() == keys.realm)?;
-            Pairing::at_realm(guid, &own, &keys.computer).ok().filter(|pairing| pairing.has_made(challenge))
+            PairingKey::at_realm(guid, &own, &keys.computer)
+                .ok()
+                .filter(|pairing| pairing.has_made(challenge))
         })
     }
 

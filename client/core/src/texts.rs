@@ -1,6 +1,6 @@
 //! The client's own texts, from the catalogues in `locales`. Other languages get English.
 
-use crate::language::Language;
+use crate::language::UserLanguage;
 use passquorum_language::{PlainCatalogues, catalogues};
 use std::fmt::Display;
 
@@ -26,13 +26,13 @@ macro_rules! texts {
 
 impl Text {
     #[must_use]
-    pub fn of(self, language: &Language) -> &'static str {
+    pub fn of(self, language: &UserLanguage) -> &'static str {
         let mut nearest = language.nearest().into_iter().chain(["en"]);
         nearest.find_map(|tag| CATALOGUES.text(tag, self.key())).unwrap_or_default()
     }
 
     /// The text with a value for its placeholder.
-    pub fn with(self, language: &Language, value: impl Display) -> String {
+    pub fn with(self, language: &UserLanguage, value: impl Display) -> String {
         // Without these marks, right-to-left text swaps the groups of a code that begins with digits.
         let mark = if language.is_right_to_left() { "\u{200E}" } else { "" };
         let text = self.of(language);

@@ -1,37 +1,37 @@
 //! This computer: where the client's files are, its clocks, its language, and who keeps its cached logons.
 
-use crate::Failure;
-use passquorum_client::log::Log;
-use passquorum_client::settings::Settings;
-use passquorum_client::store::Store;
-use passquorum_client::{Client, Machine, Moment};
+use crate::ClientCommandError;
+use passquorum_client::log::ClientLog;
+use passquorum_client::settings::ClientSettings;
+use passquorum_client::store::ClientStore;
+use passquorum_client::{ClientContext, ClientPlatform, ClockReading};
 use std::fs::{self, File};
 use std::io::{self, Read as _};
 use std::path::Path;
 use std::time::SystemTime;
 
-const SETTINGS: &str = "/etc/passquorum/client.toml";
-const STATE: &str = "/var/lib/passquorum-client";
-const PUBLIC: &str = "/var/cache/passquorum-client/site.json";
-const LOGS: &str = "/var/log/passquorum-client";
+const SETTINGS_PATH: &str = "/etc/passquorum/client.toml";
+const STATE_DIR: &str = "/var/lib/passquorum-client";
+const SITE_CACHE_PATH: &str = "/var/cache/passquorum-client/site.json";
+const LOG_DIR: &str = "/var/log/passquorum-client";
 
-pub(crate) struct Computer {
-    pub(crate) settings: Settings,
-    pub(crate) store: Store,
-    pub(crate) log: Log,
-    pub(crate) logons: Logons,
+pub(crate) struct LinuxComputer {
+    pub(crate) settings: ClientSettings,
+    pub(crate) store: ClientStore,
+    pub(crate) log: ClientLog,
+    pub(crate) logons: LogonService,
 }
 
 /// The service through which domain users log on.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Logons {
+pub(crate) enum LogonService {
     Sssd,
     /// Its cache knows no `objectGUID`, to which a response is bound, and has a private format.
     Winbind,
     Neither,
 }
 
-impl Logons {
+impl LogonService {
     fn of(nsswitch: &str) -> Self {
         let line = nsswitch.lines().find_map(|line| line.trim_start().strip_prefix("passwd:"));
         let sources = line.and_then(|line| line.split('#').next()).unwrap_or_default();
@@ -44,35 +44,41 @@ impl Logons {
     }
 }
 
-impl Computer {
+impl LinuxComputer {
     /// Without a settings file it has the defaults.
-    pub(crate) fn read() -> Result<Self, Failure> {
-        let settings = match fs::read(SETTINGS) {
-            Ok(bytes) => Settings::read_bytes(&bytes).map_err(|why| format!("{why}; correct the file")),
-            Err(why) if why.kind() == io::ErrorKind::NotFound => Ok(Settings::default()),
+    pub(crate) fn read() -> Result<Self, ClientCommandError> {
+        let settings = match fs::read(SETTINGS_PATH) {
+            Ok(bytes) => ClientSettings::read_bytes(&bytes).map_err(|why| format!("{why}; correct the file")),
+            Err(why) if why.kind() == io::ErrorKind::NotFound => Ok(ClientSettings::default()),
             Err(why) => Err(format!("{why}; every user must be able to read it")),
         };
-        let mut settings = settings.map_err(|why| Failure::Other(format!("{SETTINGS}: {why}")))?;
-        let logons = Logons::of(&fs::read_to_string("/etc/nsswitch.conf").unwrap_or_default());
+        let mut settings =
+            settings.map_err(|why| ClientCommandError::Other(format!("{SETTINGS_PATH}: {why}")))?;
+        let logons = LogonService::of(&fs::read_to_string("/etc/nsswitch.conf").unwrap_or_default());
         // The site must not answer for a computer that cannot use the response.
-        settings.offline_reset &= logons == Logons::Sssd;
-        let log = Log::new(&settings, Path::new(LOGS), "client");
-        Ok(Self { settings, store: Store::new(STATE, PUBLIC), log, logons })
+        settings.offline_reset &= logons == LogonService::Sssd;
+        let log = ClientLog::new(&settings, Path::new(LOG_DIR), "client");
+        Ok(Self { settings, store: ClientStore::new(STATE_DIR, SITE_CACHE_PATH), log, logons })
     }
 
-    pub(crate) fn client(&self) -> Client<'_> {
-        Client { settings: &self.settings, store: &self.store, machine: &Kernel, log: &self.log }
+    pub(crate) fn client(&self) -> ClientContext<'_> {
+        ClientContext {
+            settings: &self.settings,
+            store: &self.store,
+            machine: &LinuxPlatform,
+            log: &self.log,
+        }
     }
 }
 
-pub(crate) struct Kernel;
+pub(crate) struct LinuxPlatform;
 
-impl Machine for Kernel {
-    fn now(&self) -> io::Result<Moment> {
+impl ClientPlatform for LinuxPlatform {
+    fn now(&self) -> io::Result<ClockReading> {
         let boot = fs::read_to_string("/proc/sys/kernel/random/boot_id")?;
         // This is CLOCK_BOOTTIME, which counts sleep.
         let uptime = fs::read_to_string("/proc/uptime")?;
-        Ok(Moment {
+        Ok(ClockReading {
             boot: boot.trim().parse().map_err(io::Error::other)?,
             uptime: uptime.split('.').next().unwrap_or_default().parse().map_err(io::Error::other)?,
             calendar: SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs(),
@@ -102,6 +108,9 @@ mod tests {
     #[test]
     fn the_line_for_users_in_nsswitch_names_the_service() {
         let lines = ["passwd: files winbind sss", "#passwd: sss\npasswd:\tfiles winbind # sss", "group: sss"];
-        assert_eq!(lines.map(Logons::of), [Logons::Sssd, Logons::Winbind, Logons::Neither]);
+        assert_eq!(
+            lines.map(LogonService::of),
+            [LogonService::Sssd, LogonService::Winbind, LogonService::Neither]
+        );
     }
 }

@@ -7,11 +7,11 @@ use std::io::{self, Read as _, Write as _};
 use std::os::fd::AsFd as _;
 use zeroize::Zeroizing;
 
-const LONGEST: usize = 4096;
+const MAX_MESSAGE_BYTES: usize = 4096;
 
 #[derive(Clone, Copy)]
 #[repr(u8)]
-pub(crate) enum Kind {
+pub(crate) enum PamMessageKind {
     Information = b'i',
     Error = b'e',
     VisiblePrompt = b'v',
@@ -26,20 +26,20 @@ pub(crate) enum Kind {
     Stop = b's',
 }
 
-pub(crate) struct Conversation(File);
+pub(crate) struct PamConversation(File);
 
-impl Conversation {
+impl PamConversation {
     /// Without the buffer of the standard input, which the library does not wipe.
     pub(crate) fn open() -> io::Result<Self> {
         Ok(Self(io::stdin().as_fd().try_clone_to_owned()?.into()))
     }
 
-    pub(crate) fn send(&mut self, kind: Kind, text: &str) -> io::Result<()> {
+    pub(crate) fn send(&mut self, kind: PamMessageKind, text: &str) -> io::Result<()> {
         self.0.write_all(&[kind as u8])?;
         // Names and addresses come from the directory. A zero in one would begin another message.
-        for part in text
-            .split(|letter: char| letter.is_control() && letter != '\n' && !matches!(kind, Kind::Password))
-        {
+        for part in text.split(|letter: char| {
+            letter.is_control() && letter != '\n' && !matches!(kind, PamMessageKind::Password)
+        }) {
             self.0.write_all(part.as_bytes())?;
         }
         self.0.write_all(&[0])
@@ -47,8 +47,8 @@ impl Conversation {
 
     /// Fails when the user has cancelled.
     pub(crate) fn receive(&mut self) -> io::Result<Zeroizing<String>> {
-        let mut bytes = Zeroizing::new(Vec::with_capacity(LONGEST));
-        while bytes.len() < LONGEST {
+        let mut bytes = Zeroizing::new(Vec::with_capacity(MAX_MESSAGE_BYTES));
+        while bytes.len() < MAX_MESSAGE_BYTES {
             let mut byte = [0];
             self.0.read_exact(&mut byte)?;
             match byte {
@@ -59,7 +59,7 @@ impl Conversation {
         Err(io::Error::other("the input is too long"))
     }
 
-    pub(crate) fn ask(&mut self, kind: Kind, label: &str) -> io::Result<Zeroizing<String>> {
+    pub(crate) fn ask(&mut self, kind: PamMessageKind, label: &str) -> io::Result<Zeroizing<String>> {
         self.send(kind, &format!("{label}: "))?;
         self.receive()
     }

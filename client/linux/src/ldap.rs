@@ -1,7 +1,10 @@
 //! The directory, through OpenLDAP's tools, signed and sealed with Kerberos.
 
-use crate::{Failure, ldif, tool};
-use passquorum_client::directory::{Directory, DirectoryError, Entry, MAX_ENTRIES, NOT_HERE, Scope, Search};
+use crate::{ClientCommandError, ldif, tool};
+use passquorum_client::directory::{
+    ClientDirectory, ClientDirectoryError, ClientEntry, ClientSearch, ClientSearchScope, MAX_ENTRIES,
+    NOT_FOUND_CODES,
+};
 use std::ffi::OsString;
 use std::process::Command;
 use std::{fs, io};
@@ -10,12 +13,12 @@ use tempfile::TempDir;
 const SIZE_LIMIT_EXCEEDED: i32 = 4;
 const NO_SUCH_OBJECT: i32 = 32;
 /// Otherwise DNS, which proves nothing, would choose the service that Kerberos authenticates.
-const KERBEROS: &str = "[libdefaults]\ndns_canonicalize_hostname = false\nrdns = false\n";
+const KERBEROS_CONFIG: &str = "[libdefaults]\ndns_canonicalize_hostname = false\nrdns = false\n";
 /// Among a domain's servers: those that DNS names. This is SSSD's word for it.
-pub(crate) const BY_DNS: &str = "_srv_";
+pub(crate) const SRV_PLACEHOLDER: &str = "_srv_";
 
 /// Kerberos tickets, and who they are for.
-pub(crate) struct Tickets {
+pub(crate) struct KerberosTickets {
     folder: TempDir,
     /// `None` for the default of the system.
     cache: Option<OsString>,
@@ -25,7 +28,7 @@ pub(crate) struct Tickets {
     keytab: Option<String>,
 }
 
-impl Tickets {
+impl KerberosTickets {
     /// Those of the computer's account in `domain`, or else of the last one that the keytab lists.
     pub(crate) fn of_computer(keytab: &str, domain: Option<&str>) -> io::Result<Self> {
         let remedy =
@@ -44,14 +47,16 @@ impl Tickets {
     }
 
     /// Those that the calling user got at logon.
-    pub(crate) fn of_user() -> Result<Self, Failure> {
+    pub(crate) fn of_user() -> Result<Self, ClientCommandError> {
         let cache = std::env::var_os("KRB5CCNAME");
         let listed =
             tool::run(tool::command("klist").envs(cache.iter().map(|cache| ("KRB5CCNAME", cache))), "")?;
         let principal =
             listed.partial_text()?.lines().find_map(|line| line.strip_prefix("Default principal: "));
         let none = || {
-            Failure::Offline("the user has no Kerberos ticket; log on while the domain is reachable".into())
+            ClientCommandError::Offline(
+                "the user has no Kerberos ticket; log on while the domain is reachable".into(),
+            )
         };
         let (account, realm) = principal.and_then(|name| name.rsplit_once('@')).ok_or_else(none)?;
         Ok(Self::new(account, realm, cache)?)
@@ -60,7 +65,7 @@ impl Tickets {
     fn new(account: &str, realm: &str, cache: Option<OsString>) -> io::Result<Self> {
         let mut folder = tempfile::Builder::new();
         let folder = folder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700)).tempdir()?;
-        fs::write(folder.path().join("krb5.conf"), KERBEROS)?;
+        fs::write(folder.path().join("krb5.conf"), KERBEROS_CONFIG)?;
         Ok(Self { folder, cache, account: account.to_owned(), realm: realm.to_owned(), keytab: None })
     }
 
@@ -74,16 +79,17 @@ impl Tickets {
     }
 
     /// Connects to the first of these servers that answers and is a controller of the account's domain.
-    pub(crate) fn connect(&self, servers: &[String]) -> Result<Ldap<'_>, Failure> {
+    pub(crate) fn connect(&self, servers: &[String]) -> Result<OpenLdapDirectory<'_>, ClientCommandError> {
         let domain = self.realm.to_ascii_lowercase();
-        let mut failure =
-            Failure::Offline(format!("no server is named for {domain}; check ad_server in sssd.conf"));
+        let mut failure = ClientCommandError::Offline(format!(
+            "no server is named for {domain}; check ad_server in sssd.conf"
+        ));
         for server in servers {
             match self.host_name(server, &domain).map(|host| self.verify(host, &domain)) {
                 Ok(Ok(ldap)) => return Ok(ldap),
                 Ok(Err(why)) => failure = why.into(),
-                Err(why) if matches!(failure, Failure::Offline(_)) => {
-                    failure = Failure::Offline(format!(
+                Err(why) if matches!(failure, ClientCommandError::Offline(_)) => {
+                    failure = ClientCommandError::Offline(format!(
                         "no controller of {domain} is reachable ({why}); connect to its network"
                     ));
                 }
@@ -97,7 +103,7 @@ impl Tickets {
     fn host_name(&self, server: &str, domain: &str) -> io::Result<String> {
         let url = match server {
             // For such a URL the tools look up the domain's SRV records.
-            BY_DNS => format!("ldap:///dc%3D{}", domain.replace('.', "%2Cdc%3D")),
+            SRV_PLACEHOLDER => format!("ldap:///dc%3D{}", domain.replace('.', "%2Cdc%3D")),
             host => format!("ldap://{host}"),
         };
         let mut search = self.command("ldapsearch");
@@ -110,7 +116,7 @@ impl Tickets {
     }
 
     /// Any computer of the domain may register `ldap/HOST` for itself, but only a controller has `ldap/HOST/DOMAIN`.
-    fn verify(&self, host: String, domain: &str) -> io::Result<Ldap<'_>> {
+    fn verify(&self, host: String, domain: &str) -> io::Result<OpenLdapDirectory<'_>> {
         if let Some(keytab) = &self.keytab {
             let principal = format!("{}@{}", self.account, self.realm);
             let got = tool::run(self.command("kinit").args(["-k", "-t", keytab, "--", &principal]), "")?;
@@ -124,16 +130,16 @@ impl Tickets {
                 "Kerberos does not confirm {host} as a controller of {domain}: {why}; check DNS"
             ))
         })?;
-        Ok(Ldap { tickets: self, host })
+        Ok(OpenLdapDirectory { tickets: self, host })
     }
 }
 
-pub(crate) struct Ldap<'t> {
-    tickets: &'t Tickets,
+pub(crate) struct OpenLdapDirectory<'t> {
+    tickets: &'t KerberosTickets,
     host: String,
 }
 
-impl Ldap<'_> {
+impl OpenLdapDirectory<'_> {
     fn command(&self, name: &str) -> Command {
         let mut command = self.tickets.command(name);
         // A strength above 1 means sealed.
@@ -142,15 +148,18 @@ impl Ldap<'_> {
         command
     }
 
-    fn error(&self, why: &io::Error) -> DirectoryError {
-        DirectoryError(format!("{}: {why}", self.host))
+    fn error(&self, why: &io::Error) -> ClientDirectoryError {
+        ClientDirectoryError(format!("{}: {why}", self.host))
     }
 
-    fn find(&self, Search { base, scope, filter, attributes }: Search<'_>) -> io::Result<Vec<Entry>> {
+    fn find(
+        &self,
+        ClientSearch { base, scope, filter, attributes }: ClientSearch<'_>,
+    ) -> io::Result<Vec<ClientEntry>> {
         let scope = match scope {
-            Scope::Object => "base",
-            Scope::Children => "one",
-            Scope::Subtree => "sub",
+            ClientSearchScope::Object => "base",
+            ClientSearchScope::Children => "one",
+            ClientSearchScope::Subtree => "sub",
         };
         let mut search = self.command("ldapsearch");
         search
@@ -159,7 +168,7 @@ impl Ldap<'_> {
         let found = tool::run(&mut search, "")?;
         Ok(ldif::entries(match found.code {
             SIZE_LIMIT_EXCEEDED => found.partial_text()?,
-            code if NOT_HERE.contains(&code.cast_unsigned()) => "",
+            code if NOT_FOUND_CODES.contains(&code.cast_unsigned()) => "",
             _ => found.text()?,
         }))
     }
@@ -181,12 +190,17 @@ impl Ldap<'_> {
     }
 }
 
-impl Directory for Ldap<'_> {
-    fn search(&mut self, search: Search<'_>) -> Result<Vec<Entry>, DirectoryError> {
+impl ClientDirectory for OpenLdapDirectory<'_> {
+    fn search(&mut self, search: ClientSearch<'_>) -> Result<Vec<ClientEntry>, ClientDirectoryError> {
         self.find(search).map_err(|why| self.error(&why))
     }
 
-    fn write_keywords(&mut self, dn: &str, class: &str, keywords: &[String]) -> Result<(), DirectoryError> {
+    fn write_keywords(
+        &mut self,
+        dn: &str,
+        class: &str,
+        keywords: &[String],
+    ) -> Result<(), ClientDirectoryError> {
         self.write(dn, class, keywords).map_err(|why| self.error(&why))
     }
 }

@@ -2,7 +2,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use passquorum_client::directory::Entry;
+use passquorum_client::directory::ClientEntry;
 use std::collections::BTreeMap;
 use zeroize::Zeroizing;
 
@@ -11,16 +11,16 @@ pub(crate) fn line(name: &str, value: impl AsRef<[u8]>) -> String {
     format!("{name}:: {}\n", STANDARD.encode(value))
 }
 
-pub(crate) fn entries(text: &str) -> Vec<Entry> {
+pub(crate) fn entries(text: &str) -> Vec<ClientEntry> {
     Zeroizing::new(text.replace("\n ", "")).split("\n\n").filter_map(entry).collect()
 }
 
-fn entry(text: &str) -> Option<Entry> {
+fn entry(text: &str) -> Option<ClientEntry> {
     let mut attributes = BTreeMap::<_, Vec<_>>::new();
     for (name, value) in text.lines().filter(|line| !line.starts_with('#')).filter_map(attribute) {
         attributes.entry(name.to_owned()).or_default().push(value);
     }
-    Some(Entry::new(String::from_utf8(attributes.remove("dn")?.pop()?).ok()?, attributes))
+    Some(ClientEntry::new(String::from_utf8(attributes.remove("dn")?.pop()?).ok()?, attributes))
 }
 
 fn attribute(line: &str) -> Option<(&str, Vec<u8>)> {

@@ -29,20 +29,20 @@ const USAGE: &str = "usage: passquorum-client COMMAND
 
 /// Why a command failed, and what to do.
 #[derive(Debug)]
-enum Failure {
+enum ClientCommandError {
     Usage,
     /// No controller is in reach, which is normal for a laptop.
     Offline(String),
     Other(String),
 }
 
-impl<E: std::error::Error> From<E> for Failure {
+impl<E: std::error::Error> From<E> for ClientCommandError {
     fn from(error: E) -> Self {
         Self::Other(error.to_string())
     }
 }
 
-impl Failure {
+impl ClientCommandError {
     fn text(&self) -> &str {
         match self {
             Self::Usage => USAGE,
@@ -64,18 +64,18 @@ fn main() -> ExitCode {
         ["pam", screen] => reset::run(screen),
         ["--version"] => print(concat!("passquorum-client ", env!("CARGO_PKG_VERSION"))),
         ["--help"] => print(USAGE),
-        _ => Err(Failure::Usage),
+        _ => Err(ClientCommandError::Usage),
     };
     let Err(failure) = done else { return ExitCode::SUCCESS };
     writeln!(io::stderr(), "{}", failure.text()).ok();
     // The numbers of sysexits.h.
     ExitCode::from(match failure {
-        Failure::Usage => 64,
-        Failure::Offline(_) => 75,
-        Failure::Other(_) => 1,
+        ClientCommandError::Usage => 64,
+        ClientCommandError::Offline(_) => 75,
+        ClientCommandError::Other(_) => 1,
     })
 }
 
-fn print(line: impl std::fmt::Display) -> Result<(), Failure> {
+fn print(line: impl std::fmt::Display) -> Result<(), ClientCommandError> {
     Ok(writeln!(io::stdout(), "{line}")?)
 }

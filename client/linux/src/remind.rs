@@ -1,53 +1,56 @@
 //! `remind`: asks the directory, with the user's own ticket, whether the user must register or update the profile.
 
-use crate::computer::{Computer, locale};
-use crate::ldap::{BY_DNS, Tickets};
-use crate::{Failure, print, site};
-use passquorum_client::language::Language;
+use crate::computer::{LinuxComputer, locale};
+use crate::ldap::{KerberosTickets, SRV_PLACEHOLDER};
+use crate::{ClientCommandError, print, site};
+use passquorum_client::language::UserLanguage;
 use passquorum_client::reminder;
-use passquorum_client::target::Target;
+use passquorum_client::target_url::TargetUrl;
 use passquorum_client::texts::Text;
 use std::process::{Command, Stdio};
 
 /// After so many failures in a row the session has probably ended, or has no ticket.
-const MOST_FAILURES: u32 = 12;
+const MAX_FAILURES: u32 = 12;
 
-struct Reminder {
+struct DesktopReminder {
     text: &'static str,
     url: String,
 }
 
-fn due(computer: &Computer, language: &Language) -> Result<Option<Reminder>, Failure> {
+fn due(
+    computer: &LinuxComputer,
+    language: &UserLanguage,
+) -> Result<Option<DesktopReminder>, ClientCommandError> {
     if computer.settings.reminders.is_none() {
         return Ok(None);
     }
-    let tickets = Tickets::of_user()?;
+    let tickets = KerberosTickets::of_user()?;
     // Only root can read SSSD's list of servers.
-    let mut directory = tickets.connect(&[BY_DNS.to_owned()])?;
+    let mut directory = tickets.connect(&[SRV_PLACEHOLDER.to_owned()])?;
     let realm = computer.settings.affinity.clone().or(computer.store.remembered()?.realm);
     let registration = reminder::registration(&mut directory, &tickets.account, realm.as_deref())?;
     let Some(text) = registration.reminder(language) else { return Ok(None) };
     // The path of the login screen's link may offer nothing but a reset.
     let url = site::choose(computer)?;
-    let url = Target::parse(&url).map_or(url, |target| format!("{}/self-service/", target.sites()));
-    Ok(Some(Reminder { text, url }))
+    let url = TargetUrl::parse(&url).map_or(url, |target| format!("{}/self-service/", target.sites()));
+    Ok(Some(DesktopReminder { text, url }))
 }
 
-pub(crate) fn in_terminal() -> Result<(), Failure> {
-    let reminder = due(&Computer::read()?, &Language::of(&locale()))?;
-    reminder.map_or(Ok(()), |Reminder { text, url }| print(format_args!("{text} {url}")))
+pub(crate) fn in_terminal() -> Result<(), ClientCommandError> {
+    let reminder = due(&LinuxComputer::read()?, &UserLanguage::of(&locale()))?;
+    reminder.map_or(Ok(()), |DesktopReminder { text, url }| print(format_args!("{text} {url}")))
 }
 
 /// Ends when the user needs no reminder.
-pub(crate) fn on_desktop() -> Result<(), Failure> {
-    let language = Language::of(&locale());
+pub(crate) fn on_desktop() -> Result<(), ClientCommandError> {
+    let language = UserLanguage::of(&locale());
     let mut failures = 0;
     loop {
-        let computer = Computer::read()?;
+        let computer = LinuxComputer::read()?;
         match due(&computer, &language).and_then(|due| due.map(|due| notify(&due, &language)).transpose()) {
             Ok(None) => return Ok(()),
             Ok(Some(())) => failures = 0,
-            Err(failure) if failures == MOST_FAILURES => return Err(failure),
+            Err(failure) if failures == MAX_FAILURES => return Err(failure),
             Err(_) => failures += 1,
         }
         #[allow(clippy::disallowed_methods, reason = "the setting is a time, not a condition")]
@@ -56,9 +59,13 @@ pub(crate) fn on_desktop() -> Result<(), Failure> {
 }
 
 /// Returns when the notification has closed.
-fn notify(Reminder { text, url }: &Reminder, language: &Language) -> Result<(), Failure> {
-    let failed =
-        |why: String| Failure::Other(format!("cannot notify: {why}; install libnotify-bin and xdg-utils"));
+fn notify(
+    DesktopReminder { text, url }: &DesktopReminder,
+    language: &UserLanguage,
+) -> Result<(), ClientCommandError> {
+    let failed = |why: String| {
+        ClientCommandError::Other(format!("cannot notify: {why}; install libnotify-bin and xdg-utils"))
+    };
     let actions = ["default", "open"].map(|name| format!("--action={name}={}", Text::OpenSite.of(language)));
     let mut show = Command::new("notify-send");
     show.args(["--app-name=passquorum", "--icon=dialog-password"]).args(actions);

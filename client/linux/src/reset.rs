@@ -1,20 +1,20 @@
 //! `pam`: the dialogue of offline reset, in the form that the login screen can show.
 
-use crate::computer::{Computer, Logons, locale};
-use crate::conversation::{Conversation, Kind};
-use crate::sssd::Cache;
-use crate::{Failure, tool};
-use passquorum_client::language::Language;
-use passquorum_client::offline::{Next, Prompt, Refused};
+use crate::computer::{LinuxComputer, LogonService, locale};
+use crate::conversation::{PamConversation, PamMessageKind};
+use crate::sssd::SssdCache;
+use crate::{ClientCommandError, tool};
+use passquorum_client::language::UserLanguage;
+use passquorum_client::offline::{ChallengePrompt, DialogStep, OfflineResetError};
 use passquorum_client::texts::Text;
-use passquorum_client::{Client, Response};
+use passquorum_client::{ClientContext, ResponseCode};
 use std::io;
 use zeroize::Zeroizing;
 
 const SDDM_MESSAGE: &str = "/usr/libexec/passquorum/sddm-message";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Screen {
+enum ScreenKind {
     /// Keeps all lines, in letters of one width.
     Console,
     /// Shows only the last message, and takes a visible prompt for the user's name (GDM, LightDM).
@@ -25,12 +25,12 @@ enum Screen {
 
 /// What a user means by the text in the password field.
 #[derive(Debug, PartialEq, Eq)]
-enum Call<'t> {
+enum FieldCommand<'t> {
     Begin,
     Finish { response: &'t str, password: &'t str },
 }
 
-impl<'t> Call<'t> {
+impl<'t> FieldCommand<'t> {
     /// `None` for a password. The dashes keep a phrase that begins with `?` from looking like a response.
     fn of(typed: &'t str) -> Option<Self> {
         let rest = typed.strip_prefix('?')?;
@@ -43,78 +43,80 @@ impl<'t> Call<'t> {
     }
 }
 
-struct Dialogue<'a> {
-    pam: &'a mut Conversation,
-    screen: Screen,
-    language: Language,
+struct PamDialog<'a> {
+    pam: &'a mut PamConversation,
+    screen: ScreenKind,
+    language: UserLanguage,
     user: &'a str,
-    cache: Cache,
+    cache: SssdCache,
 }
 
 /// The new password, once the cached logon accepts it.
-type Reset = io::Result<Option<Zeroizing<String>>>;
+type ResetResult = io::Result<Option<Zeroizing<String>>>;
 
-pub(crate) fn run(screen: &str) -> Result<(), Failure> {
+pub(crate) fn run(screen: &str) -> Result<(), ClientCommandError> {
     let screen = match screen {
-        "console" => Screen::Console,
-        "dialog" => Screen::Dialog,
-        "field" => Screen::Field,
-        _ => return Err(Failure::Usage),
+        "console" => ScreenKind::Console,
+        "dialog" => ScreenKind::Dialog,
+        "field" => ScreenKind::Field,
+        _ => return Err(ClientCommandError::Usage),
     };
-    let mut pam = Conversation::open()?;
+    let mut pam = PamConversation::open()?;
     let user = pam.receive()?;
     let typed = pam.receive()?;
-    let Some(call) = Call::of(&typed) else { return Ok(pam.send(Kind::Continue, "")?) };
+    let Some(call) = FieldCommand::of(&typed) else { return Ok(pam.send(PamMessageKind::Continue, "")?) };
     // A console has no Arabic letters, and neither has the message on the screen of SDDM.
-    let language = Some(Language::of(&locale())).filter(|one| screen == Screen::Dialog || one.fits_console());
+    let language =
+        Some(UserLanguage::of(&locale())).filter(|one| screen == ScreenKind::Dialog || one.fits_console());
     let language = language.unwrap_or_default();
-    let mut dialogue = Dialogue { pam: &mut pam, screen, language, user: &user, cache: Cache::default() };
+    let mut dialogue =
+        PamDialog { pam: &mut pam, screen, language, user: &user, cache: SssdCache::default() };
     match dialogue.answer(&call) {
-        Ok(Some(password)) => Ok(pam.send(Kind::Password, &password)?),
-        Ok(None) | Err(_) => Ok(pam.send(Kind::Stop, "")?),
+        Ok(Some(password)) => Ok(pam.send(PamMessageKind::Password, &password)?),
+        Ok(None) | Err(_) => Ok(pam.send(PamMessageKind::Stop, "")?),
     }
 }
 
-impl Dialogue<'_> {
-    fn answer(&mut self, call: &Call<'_>) -> Reset {
-        let computer = match Computer::read() {
-            Ok(computer) if computer.logons == Logons::Sssd => computer,
+impl PamDialog<'_> {
+    fn answer(&mut self, call: &FieldCommand<'_>) -> ResetResult {
+        let computer = match LinuxComputer::read() {
+            Ok(computer) if computer.logons == LogonService::Sssd => computer,
             Ok(_) => return self.stop(Text::NeedsSssd.of(&self.language)),
             // Without settings there is no log.
             Err(failure) => return self.stop(failure.text()),
         };
         let client = computer.client();
         let reset = match *call {
-            Call::Begin => self.begin(client)?,
-            Call::Finish { response, password } => self.finish_at_once(client, response, password)?,
+            FieldCommand::Begin => self.begin(client)?,
+            FieldCommand::Finish { response, password } => self.finish_at_once(client, response, password)?,
         };
         if reset.is_some() {
-            self.pam.send(Kind::Information, Text::Done.of(&self.language))?;
+            self.pam.send(PamMessageKind::Information, Text::Done.of(&self.language))?;
         }
         Ok(reset)
     }
 
     /// A greeter does not wrap lines.
     fn fitted(&self, text: &str) -> String {
-        if self.screen == Screen::Dialog {
+        if self.screen == ScreenKind::Dialog {
             text.replace(". ", ".\n").replace('。', "。\n").trim_end().to_owned()
         } else {
             text.to_owned()
         }
     }
 
-    fn stop(&mut self, why: &str) -> Reset {
-        if self.screen != Screen::Field {
-            return self.pam.send(Kind::Error, &self.fitted(why)).map(|()| None);
+    fn stop(&mut self, why: &str) -> ResetResult {
+        if self.screen != ScreenKind::Field {
+            return self.pam.send(PamMessageKind::Error, &self.fitted(why)).map(|()| None);
         }
-        self.pam.send(Kind::Information, why)?;
+        self.pam.send(PamMessageKind::Information, why)?;
         if !tool::run(&mut tool::command(SDDM_MESSAGE), why).is_ok_and(|shown| shown.code == 0) {
-            self.pam.send(Kind::Wait, "")?;
+            self.pam.send(PamMessageKind::Wait, "")?;
         }
         Ok(None)
     }
 
-    fn finish_at_once(&mut self, client: Client<'_>, typed: &str, password: &str) -> Reset {
+    fn finish_at_once(&mut self, client: ClientContext<'_>, typed: &str, password: &str) -> ResetResult {
         let checked = client.check(&mut self.cache, self.user, typed);
         match checked.and_then(|response| client.finish(&mut self.cache, self.user, response, password)) {
             Ok(()) => Ok(Some(Zeroizing::new(password.to_owned()))),
@@ -123,7 +125,7 @@ impl Dialogue<'_> {
     }
 
     /// An empty answer ends it.
-    fn begin(&mut self, client: Client<'_>) -> Reset {
+    fn begin(&mut self, client: ClientContext<'_>) -> ResetResult {
         let mut refusal = None::<String>;
         let mut shown = None;
         loop {
@@ -140,7 +142,7 @@ impl Dialogue<'_> {
                 },
                 Err(refused) => refused,
             };
-            if refused.next() == Next::Stop {
+            if refused.next() == DialogStep::Stop {
                 return self.stop(&refused.text(&self.language));
             }
             refusal = Some(refused.text(&self.language));
@@ -149,26 +151,28 @@ impl Dialogue<'_> {
 
     fn ask_response(
         &mut self,
-        prompt: &Prompt,
+        prompt: &ChallengePrompt,
         is_new: bool,
         refusal: Option<String>,
     ) -> io::Result<Option<Zeroizing<String>>> {
         let mut lines = prompt.lines(&self.language);
         let label = Text::AskResponse.of(&self.language);
         let typed = match self.screen {
-            Screen::Field => {
+            ScreenKind::Field => {
                 lines.push(Text::InOneField.of(&self.language).to_owned());
                 return self.stop(&lines.join("\n"));
             }
-            Screen::Dialog => {
+            ScreenKind::Dialog => {
                 // A greeter may show only the message or only the prompt, so each says what matters.
                 lines.push(format!("{label}:"));
                 let all: Vec<_> = refusal.map(|text| self.fitted(&text)).into_iter().chain(lines).collect();
-                self.pam.send(Kind::Information, &all.join("\n"))?;
-                self.pam
-                    .ask(Kind::HiddenPrompt, &format!("{label} ({} {})", prompt.computer, prompt.challenge))?
+                self.pam.send(PamMessageKind::Information, &all.join("\n"))?;
+                self.pam.ask(
+                    PamMessageKind::HiddenPrompt,
+                    &format!("{label} ({} {})", prompt.computer, prompt.challenge),
+                )?
             }
-            Screen::Console => {
+            ScreenKind::Console => {
                 let mut all = Vec::new();
                 if is_new {
                     all.extend(prompt.qr.iter().flat_map(|qr| qr.blocks()).chain(lines));
@@ -180,8 +184,8 @@ impl Dialogue<'_> {
                     );
                 }
                 all.extend(refusal);
-                self.pam.send(Kind::Information, &all.join("\n"))?;
-                self.pam.ask(Kind::VisiblePrompt, label)?
+                self.pam.send(PamMessageKind::Information, &all.join("\n"))?;
+                self.pam.ask(PamMessageKind::VisiblePrompt, label)?
             }
         };
         Ok(Some(typed).filter(|typed| !typed.is_empty()))
@@ -189,18 +193,20 @@ impl Dialogue<'_> {
 
     fn ask_password(
         &mut self,
-        client: Client<'_>,
-        response: Response,
-    ) -> io::Result<Result<Option<Zeroizing<String>>, Refused>> {
+        client: ClientContext<'_>,
+        response: ResponseCode,
+    ) -> io::Result<Result<Option<Zeroizing<String>>, OfflineResetError>> {
         loop {
-            let password = self.pam.ask(Kind::HiddenPrompt, Text::AskPassword.of(&self.language))?;
+            let password =
+                self.pam.ask(PamMessageKind::HiddenPrompt, Text::AskPassword.of(&self.language))?;
             if password.is_empty() {
                 return Ok(Ok(None));
             }
             match client.finish(&mut self.cache, self.user, response, &password) {
                 Ok(()) => return Ok(Ok(Some(password))),
-                Err(refused) if refused.next() == Next::AskPassword => {
-                    self.pam.send(Kind::Information, &self.fitted(&refused.text(&self.language)))?;
+                Err(refused) if refused.next() == DialogStep::PromptPassword => {
+                    self.pam
+                        .send(PamMessageKind::Information, &self.fitted(&refused.text(&self.language)))?;
                 }
                 Err(refused) => return Ok(Err(refused)),
             }
@@ -215,10 +221,10 @@ mod tests {
     #[test]
     fn a_password_that_begins_with_a_question_mark_stays_a_password() {
         for password in ["", "secret?", "??", "?Secret-1", "?correcthorse battery", "?ABCD-EFGH-JKMN", "? "] {
-            assert_eq!(Call::of(password), None, "{password}");
+            assert_eq!(FieldCommand::of(password), None, "{password}");
         }
-        assert_eq!(Call::of("?"), Some(Call::Begin));
-        let finish = Call::Finish { response: "abcd-EFGH-JKMN", password: " two words" };
-        assert_eq!(Call::of("?abcd-EFGH-JKMN  two words"), Some(finish));
+        assert_eq!(FieldCommand::of("?"), Some(FieldCommand::Begin));
+        let finish = FieldCommand::Finish { response: "abcd-EFGH-JKMN", password: " two words" };
+        assert_eq!(FieldCommand::of("?abcd-EFGH-JKMN  two words"), Some(finish));
     }
 }

@@ -1,11 +1,11 @@
 //! `url` and `link`: the site, from what the last sync left for every user to read.
 
-use crate::computer::{Computer, locale};
-use crate::{Failure, print};
-use passquorum_client::language::Language;
-use passquorum_client::proxy::Route;
-use passquorum_client::settings::Settings;
-use passquorum_client::target::Target;
+use crate::computer::{LinuxComputer, locale};
+use crate::{ClientCommandError, print};
+use passquorum_client::language::UserLanguage;
+use passquorum_client::proxy::ProxyRoute;
+use passquorum_client::settings::ClientSettings;
+use passquorum_client::target_url::TargetUrl;
 use passquorum_client::texts::Text;
 use std::net::{TcpStream, ToSocketAddrs as _};
 use std::sync::mpsc;
@@ -13,30 +13,30 @@ use std::time::{Duration, Instant};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 
-pub(crate) fn url() -> Result<(), Failure> {
-    print(choose(&Computer::read()?)?)
+pub(crate) fn url() -> Result<(), ClientCommandError> {
+    print(choose(&LinuxComputer::read()?)?)
 }
 
-pub(crate) fn link() -> Result<(), Failure> {
-    let computer = Computer::read()?;
+pub(crate) fn link() -> Result<(), ClientCommandError> {
+    let computer = LinuxComputer::read()?;
     let url = choose(&computer)?;
     let settings = &computer.settings;
     let bypass = settings.proxy.as_ref().map(|proxy| proxy.bypass.as_slice()).unwrap_or_default();
-    let text = settings.link_text(&Language::of(&locale()));
+    let text = settings.link_text(&UserLanguage::of(&locale()));
     print(
         serde_json::json!({ "url": url, "text": text, "proxy": proxy(settings, &url)?, "proxy_bypass": bypass }),
     )
 }
 
 /// The first URL whose port is open, or else the first. Through a proxy nothing is tried.
-pub(crate) fn choose(computer: &Computer) -> Result<String, Failure> {
+pub(crate) fn choose(computer: &LinuxComputer) -> Result<String, ClientCommandError> {
     // A damaged file must not hide the URL of the settings.
     let urls = computer.store.remembered().unwrap_or_default().urls(&computer.settings);
     let is_choice = urls.len() > 1 && computer.settings.proxy.is_none();
     let open = is_choice.then(|| first_open(&urls)).flatten();
     open.or(urls.first())
         .cloned()
-        .ok_or_else(|| Failure::Other(Text::NoSite.of(&Language::of(&locale())).into()))
+        .ok_or_else(|| ClientCommandError::Other(Text::NoSite.of(&UserLanguage::of(&locale())).into()))
 }
 
 /// In threads, since the lookup of a name has no time limit.
@@ -44,7 +44,7 @@ fn first_open(urls: &[String]) -> Option<&String> {
     let end = Instant::now() + CONNECT_TIMEOUT;
     let try_one = |url: &String| {
         let (sender, answer) = mpsc::channel();
-        let target = Target::parse(url);
+        let target = TargetUrl::parse(url);
         std::thread::spawn(move || {
             sender.send(target.is_some_and(|target| connects(&target.host, target.port)))
         });
@@ -62,16 +62,16 @@ fn connects(host: &str, port: u16) -> bool {
     addresses.any(|address| TcpStream::connect_timeout(&address, CONNECT_TIMEOUT).is_ok())
 }
 
-fn proxy(settings: &Settings, url: &str) -> Result<Option<String>, Failure> {
-    let (Some(proxy), Some(target)) = (&settings.proxy, Target::parse(url)) else { return Ok(None) };
+fn proxy(settings: &ClientSettings, url: &str) -> Result<Option<String>, ClientCommandError> {
+    let (Some(proxy), Some(target)) = (&settings.proxy, TargetUrl::parse(url)) else { return Ok(None) };
     match proxy.route(&target)? {
-        Route::Bypassed => Ok(None),
-        Route::Server(host, port) if proxy.direct_fallback && !connects(&host, port) => Ok(None),
-        Route::Server(host, port) if host.contains(':') => Ok(Some(format!("http://[{host}]:{port}"))),
-        Route::Server(host, port) => Ok(Some(format!("http://{host}:{port}"))),
-        Route::Script(_) if proxy.direct_fallback => Ok(None),
-        Route::Script(_) => {
-            Err(Failure::Other("ProxyScriptUrl does not work on Linux; set ProxyServer".to_owned()))
-        }
+        ProxyRoute::Bypassed => Ok(None),
+        ProxyRoute::Server(host, port) if proxy.direct_fallback && !connects(&host, port) => Ok(None),
+        ProxyRoute::Server(host, port) if host.contains(':') => Ok(Some(format!("http://[{host}]:{port}"))),
+        ProxyRoute::Server(host, port) => Ok(Some(format!("http://{host}:{port}"))),
+        ProxyRoute::Script(_) if proxy.direct_fallback => Ok(None),
+        ProxyRoute::Script(_) => Err(ClientCommandError::Other(
+            "ProxyScriptUrl does not work on Linux; set ProxyServer".to_owned(),
+        )),
     }
 }

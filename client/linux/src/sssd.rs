@@ -1,25 +1,25 @@
 //! SSSD: its settings, and the cached logons in its database.
 
-use crate::computer::Kernel;
-use crate::ldap::BY_DNS;
+use crate::computer::LinuxPlatform;
+use crate::ldap::SRV_PLACEHOLDER;
 use crate::{ldif, tool};
-use passquorum_client::Machine as _;
-use passquorum_client::directory::Entry;
+use passquorum_client::ClientPlatform as _;
+use passquorum_client::directory::ClientEntry;
 use passquorum_client::offline::{CachedLogon, CachedLogons, LogonError};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 use zeroize::Zeroizing;
 
-const HASH: &str = "cachedPassword";
-const LAST_ONLINE: &str = "lastOnlineAuth";
-const SALT_LETTERS: &[u8; 64] = b"./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
+const HASH_ATTRIBUTE: &str = "cachedPassword";
+const LAST_ONLINE_ATTRIBUTE: &str = "lastOnlineAuth";
+const SALT_ALPHABET: &[u8; 64] = b"./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
 /// The values of `sssd.conf` and `conf.d`, by section and name.
 #[derive(Default)]
-pub(crate) struct Config(BTreeMap<String, BTreeMap<String, String>>);
+pub(crate) struct SssdConfig(BTreeMap<String, BTreeMap<String, String>>);
 
-impl Config {
+impl SssdConfig {
     /// Empty without SSSD.
     pub(crate) fn read() -> Self {
         let snippets = fs::read_dir("/etc/sssd/conf.d").into_iter().flatten().flatten();
@@ -86,7 +86,7 @@ impl Config {
     }
 
     pub(crate) fn servers(&self) -> Vec<String> {
-        let first = list(self.joined_value("ad_server").or(Some(BY_DNS)));
+        let first = list(self.joined_value("ad_server").or(Some(SRV_PLACEHOLDER)));
         first.chain(list(self.joined_value("ad_backup_server"))).map(str::to_owned).collect()
     }
 }
@@ -97,30 +97,32 @@ fn list(value: Option<&str>) -> impl Iterator<Item = &str> {
 
 /// SSSD's databases. The one for time stamps holds none of the attributes that change here.
 #[derive(Default)]
-pub(crate) struct Cache {
+pub(crate) struct SssdCache {
     /// The name of the last search, and the user whose logon it found usable.
     found: Option<(String, CachedUser)>,
 }
 
 struct CachedUser {
     database: PathBuf,
-    entry: Entry,
+    entry: ClientEntry,
     is_usable: bool,
 }
 
-impl Cache {
+impl SssdCache {
     /// SSSD itself resolves the name, in whatever form it accepts. So no name reaches a filter.
     fn search(user: &str) -> io::Result<Option<CachedUser>> {
-        const UNKNOWN: i32 = 2;
+        const EXIT_NOT_FOUND: i32 = 2;
         let account = tool::run(tool::command("getent").args(["--service=sss", "--", "passwd", user]), "")?;
-        if account.code == UNKNOWN {
+        if account.code == EXIT_NOT_FOUND {
             return Ok(None);
         }
         let uid = account.text()?.split(':').nth(2).and_then(|uid| uid.parse::<u32>().ok());
         let uid = uid.ok_or_else(|| io::Error::other("getent printed no user id"))?;
-        let filter = format!("(&(objectCategory=user)(uidNumber={uid})(|({HASH}=*)({LAST_ONLINE}=*)))");
-        let config = Config::read();
-        let now = Kernel.now()?.calendar;
+        let filter = format!(
+            "(&(objectCategory=user)(uidNumber={uid})(|({HASH_ATTRIBUTE}=*)({LAST_ONLINE_ATTRIBUTE}=*)))"
+        );
+        let config = SssdConfig::read();
+        let now = LinuxPlatform.now()?.calendar;
         let mut found = Vec::new();
         for domain in config.domains() {
             let database = Path::new("/var/lib/sss/db").join(format!("cache_{domain}.ldb"));
@@ -131,14 +133,15 @@ impl Cache {
                     "cn=sysdb",
                     &filter,
                     "uniqueID",
-                    HASH,
-                    LAST_ONLINE,
+                    HASH_ATTRIBUTE,
+                    LAST_ONLINE_ATTRIBUTE,
                 ]);
                 let entries = ldif::entries(tool::run(&mut search, "")?.text()?);
                 found.extend(entries.into_iter().map(|entry| {
-                    let last_online = entry.text(LAST_ONLINE).and_then(|time| time.parse().ok()).unwrap_or(0);
-                    let is_usable =
-                        entry.text(HASH).is_some() && config.allows_cached_logon(domain, last_online, now);
+                    let last_online =
+                        entry.text(LAST_ONLINE_ATTRIBUTE).and_then(|time| time.parse().ok()).unwrap_or(0);
+                    let is_usable = entry.text(HASH_ATTRIBUTE).is_some()
+                        && config.allows_cached_logon(domain, last_online, now);
                     CachedUser { database: database.clone(), entry, is_usable }
                 }));
             }
@@ -152,14 +155,14 @@ impl Cache {
     }
 
     /// `lastOnlineAuth` stays, so that SSSD's limit on the age of a cached logon still holds.
-    fn write(database: &Path, entry: &Entry, password: &str) -> io::Result<()> {
+    fn write(database: &Path, entry: &ClientEntry, password: &str) -> io::Result<()> {
         let dn = ldif::line("dn", &entry.dn);
-        let now = Kernel.now()?.calendar;
+        let now = LinuxPlatform.now()?.calendar;
         // Deleting the old value fails if SSSD has removed or changed it since the search.
-        let old = Zeroizing::new(ldif::line(HASH, entry.text(HASH).unwrap_or_default()));
-        let new = Zeroizing::new(ldif::line(HASH, &*new_hash(password)?));
+        let old = Zeroizing::new(ldif::line(HASH_ATTRIBUTE, entry.text(HASH_ATTRIBUTE).unwrap_or_default()));
+        let new = Zeroizing::new(ldif::line(HASH_ATTRIBUTE, &*new_hash(password)?));
         let change = Zeroizing::new(format!(
-            "{dn}changetype: modify\ndelete: {HASH}\n{}-\nadd: {HASH}\n{}-\n\
+            "{dn}changetype: modify\ndelete: {HASH_ATTRIBUTE}\n{}-\nadd: {HASH_ATTRIBUTE}\n{}-\n\
              replace: lastCachedPasswordChange\nlastCachedPasswordChange: {now}\n-\n\
              replace: failedLoginAttempts\nfailedLoginAttempts: 0\n",
             *old, *new
@@ -178,8 +181,8 @@ impl Cache {
 
 fn new_hash(password: &str) -> io::Result<Zeroizing<String>> {
     let mut random = [0; 16];
-    Kernel.random(&mut random)?;
-    let letters = random.iter().filter_map(|byte| SALT_LETTERS.get(usize::from(byte % 64)));
+    LinuxPlatform.random(&mut random)?;
+    let letters = random.iter().filter_map(|byte| SALT_ALPHABET.get(usize::from(byte % 64)));
     hash(password, &letters.copied().map(char::from).collect::<String>())
 }
 
@@ -194,7 +197,7 @@ fn hash(password: &str, salt: &str) -> io::Result<Zeroizing<String>> {
     Ok(Zeroizing::new(format!("$6${salt}${}", *hash)))
 }
 
-impl CachedLogons for Cache {
+impl CachedLogons for SssdCache {
     fn find(&mut self, user: &str) -> Result<CachedLogon, LogonError> {
         self.found = None;
         let found =
@@ -235,11 +238,11 @@ mod tests {
     fn the_joined_domain_is_one_in_use_and_a_snippet_overrides_the_main_file() {
         let main = "[sssd]\ndomains = local, corp\n[domain/before]\nid_provider = ad\n[domain/local]\nid_provider = ldap\n\
                     [domain/corp]\nid_provider=ad\nad_server = dc0\n# krb5_keytab = no\n";
-        let config = Config::default()
+        let config = SssdConfig::default()
             .with(main)
             .with("[domain/corp]\nad_server = dc1, _srv_\nad_backup_server = dc2");
         assert_eq!((config.joined_domain(), config.keytab()), (Some("corp"), "/etc/krb5.keytab"));
-        assert_eq!(config.servers(), ["dc1", BY_DNS, "dc2"]);
-        assert_eq!(Config::default().servers(), [BY_DNS]);
+        assert_eq!(config.servers(), ["dc1", SRV_PLACEHOLDER, "dc2"]);
+        assert_eq!(SssdConfig::default().servers(), [SRV_PLACEHOLDER]);
     }
 }

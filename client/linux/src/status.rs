@@ -1,20 +1,20 @@
 //! `status`: what the computer knows, for its administrator. It asks no controller.
 
-use crate::computer::{Computer, Kernel, Logons};
-use crate::{Failure, print};
-use passquorum_client::Machine as _;
+use crate::computer::{LinuxComputer, LinuxPlatform, LogonService};
+use crate::{ClientCommandError, print};
+use passquorum_client::ClientPlatform as _;
 use serde_json::json;
 
 /// Why this computer cannot have offline reset, whatever the settings are.
-pub(crate) fn obstacle(logons: Logons) -> Option<&'static str> {
+pub(crate) fn obstacle(logons: LogonService) -> Option<&'static str> {
     match logons {
-        Logons::Sssd => None,
-        Logons::Winbind => Some("offline reset needs SSSD, and this computer uses Winbind"),
-        Logons::Neither => Some("offline reset needs SSSD, which /etc/nsswitch.conf does not name"),
+        LogonService::Sssd => None,
+        LogonService::Winbind => Some("offline reset needs SSSD, and this computer uses Winbind"),
+        LogonService::Neither => Some("offline reset needs SSSD, which /etc/nsswitch.conf does not name"),
     }
 }
 
-fn offline_reset(computer: &Computer, is_enrolled: bool) -> &'static str {
+fn offline_reset(computer: &LinuxComputer, is_enrolled: bool) -> &'static str {
     obstacle(computer.logons).unwrap_or(match (computer.settings.offline_reset, is_enrolled) {
         (false, _) => "turned off; OfflineResetButton turns it on",
         (true, false) => "not enrolled; run passquorum-client sync to see why",
@@ -22,11 +22,11 @@ fn offline_reset(computer: &Computer, is_enrolled: bool) -> &'static str {
     })
 }
 
-pub(crate) fn as_text() -> Result<(), Failure> {
-    let computer = Computer::read()?;
+pub(crate) fn as_text() -> Result<(), ClientCommandError> {
+    let computer = LinuxComputer::read()?;
     let remembered = computer.store.remembered()?;
     let status = computer.client().status()?;
-    let now = Kernel.now()?.calendar;
+    let now = LinuxPlatform.now()?.calendar;
     let urls = remembered.urls(&computer.settings);
     print(format_args!(
         "site:           {}",
@@ -44,8 +44,8 @@ pub(crate) fn as_text() -> Result<(), Failure> {
     print(format_args!("realm:          {}, key {}", status.realm, status.keys.realm.fingerprint()))
 }
 
-pub(crate) fn as_json() -> Result<(), Failure> {
-    let computer = Computer::read()?;
+pub(crate) fn as_json() -> Result<(), ClientCommandError> {
+    let computer = LinuxComputer::read()?;
     let remembered = computer.store.remembered()?;
     let status = computer.client().status()?;
     print(json!({

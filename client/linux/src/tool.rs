@@ -4,12 +4,12 @@ use std::io::{self, Write as _};
 use std::process::{Command, Stdio};
 use zeroize::Zeroizing;
 
-const SECONDS: &str = "30";
+const TIMEOUT_SECS: &str = "30";
 /// The exit codes of `timeout`.
-const TOO_SLOW: i32 = 124;
-const MISSING: i32 = 127;
+const EXIT_TIMED_OUT: i32 = 124;
+const EXIT_NOT_FOUND: i32 = 127;
 
-pub(crate) struct Ended {
+pub(crate) struct ToolOutput {
     name: String,
     pub(crate) code: i32,
     /// It may hold the hash of a password.
@@ -19,12 +19,12 @@ pub(crate) struct Ended {
 
 pub(crate) fn command(name: &str) -> Command {
     let mut command = Command::new("/usr/bin/timeout");
-    command.args(["--kill-after=5", SECONDS, name]).env_clear().env("PATH", "/usr/bin:/bin");
+    command.args(["--kill-after=5", TIMEOUT_SECS, name]).env_clear().env("PATH", "/usr/bin:/bin");
     command
 }
 
 /// Secrets go into `input`, since every user can read a command line.
-pub(crate) fn run(command: &mut Command, input: &str) -> io::Result<Ended> {
+pub(crate) fn run(command: &mut Command, input: &str) -> io::Result<ToolOutput> {
     let name = command.get_args().nth(2).unwrap_or_default().display().to_string();
     let child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
     let mut child = child.map_err(|why| io::Error::other(format!("cannot start {name}: {why}")))?;
@@ -32,17 +32,22 @@ pub(crate) fn run(command: &mut Command, input: &str) -> io::Result<Ended> {
     child.stdin.take().map(|mut pipe| pipe.write_all(input.as_bytes()));
     let ended = child.wait_with_output()?;
     let errors = String::from_utf8_lossy(&ended.stderr).split_whitespace().collect::<Vec<_>>().join(" ");
-    Ok(Ended { name, code: ended.status.code().unwrap_or(-1), output: Zeroizing::new(ended.stdout), errors })
+    Ok(ToolOutput {
+        name,
+        code: ended.status.code().unwrap_or(-1),
+        output: Zeroizing::new(ended.stdout),
+        errors,
+    })
 }
 
-impl Ended {
+impl ToolOutput {
     /// Its output, if it has succeeded.
     pub(crate) fn text(&self) -> io::Result<&str> {
         let name = &self.name;
         match self.code {
             0 => self.partial_text(),
-            TOO_SLOW => Err(io::Error::other(format!("{name} did not end within {SECONDS} s"))),
-            MISSING => {
+            EXIT_TIMED_OUT => Err(io::Error::other(format!("{name} did not end within {TIMEOUT_SECS} s"))),
+            EXIT_NOT_FOUND => {
                 Err(io::Error::other(format!("{name} is missing; install the package's dependencies")))
             }
             code => Err(io::Error::other(format!("{name} ended with {code}: {}", self.errors))),

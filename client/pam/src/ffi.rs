@@ -1,15 +1,15 @@
 //! The functions that PAM calls, and those of PAM that the module calls.
 
-use crate::relay::{self, Host, Item, Outcome, Style};
+use crate::relay::{self, PamHost, PamItem, PamMessageStyle, RelayOutcome};
 use std::ffi::{CStr, c_char, c_int, c_uint, c_void};
 use std::panic::catch_unwind;
 use std::ptr;
 use std::time::Duration;
 use zeroize::{Zeroize as _, Zeroizing};
 
-const SUCCESS: c_int = 0;
-const AUTH_ERR: c_int = 7;
-const IGNORE: c_int = 25;
+const PAM_SUCCESS: c_int = 0;
+const PAM_AUTH_ERR: c_int = 7;
+const PAM_IGNORE: c_int = 25;
 
 // By its full name, so that the build needs no development package.
 #[link(name = "libpam.so.0", modifiers = "+verbatim")]
@@ -35,32 +35,32 @@ unsafe extern "C" {
 }
 
 /// The handle of the call that is under way.
-struct Handle(*mut c_void);
+struct PamHandle(*mut c_void);
 
-impl Host for Handle {
+impl PamHost for PamHandle {
     fn is_root(&self) -> bool {
         geteuid() == 0
     }
 
-    fn item(&self, item: Item) -> Option<&CStr> {
+    fn item(&self, item: PamItem) -> Option<&CStr> {
         let mut value = ptr::null();
         // SAFETY: the handle is valid during the call, and each `Item` is a text.
-        let found = unsafe { pam_get_item(self.0, item as c_int, &raw mut value) } == SUCCESS;
+        let found = unsafe { pam_get_item(self.0, item as c_int, &raw mut value) } == PAM_SUCCESS;
         // SAFETY: PAM keeps the text until the item is set, which takes `&mut self`.
         (found && !value.is_null()).then(|| unsafe { CStr::from_ptr(value) })
     }
 
     fn ask_password(&mut self) {
         // SAFETY: the handle is valid. Without a prompt PAM uses its own.
-        unsafe { pam_get_authtok(self.0, Item::Password as c_int, &mut ptr::null(), ptr::null()) };
+        unsafe { pam_get_authtok(self.0, PamItem::Password as c_int, &mut ptr::null(), ptr::null()) };
     }
 
     fn set_password(&mut self, password: &CStr) -> bool {
         // SAFETY: the handle is valid, and PAM copies the text.
-        unsafe { pam_set_item(self.0, Item::Password as c_int, password.as_ptr()) == SUCCESS }
+        unsafe { pam_set_item(self.0, PamItem::Password as c_int, password.as_ptr()) == PAM_SUCCESS }
     }
 
-    fn converse(&mut self, style: Style, text: &CStr) -> Option<Zeroizing<Vec<u8>>> {
+    fn converse(&mut self, style: PamMessageStyle, text: &CStr) -> Option<Zeroizing<Vec<u8>>> {
         let mut answer = ptr::null_mut();
         // SAFETY: the handle is valid, and the format takes one text.
         let code =
@@ -75,7 +75,7 @@ impl Host for Handle {
             let copy = Zeroizing::new(bytes.to_vec());
             bytes.zeroize();
             free(answer.cast());
-            (code == SUCCESS).then_some(copy)
+            (code == PAM_SUCCESS).then_some(copy)
         }
     }
 
@@ -99,12 +99,12 @@ unsafe extern "C" fn pam_sm_authenticate(
         // SAFETY: each place holds a text that outlives this call.
         let options =
             places.filter_map(|place| unsafe { CStr::from_ptr(*arguments.add(place)) }.to_str().ok());
-        relay::authenticate(&mut Handle(handle), &options.collect::<Vec<_>>())
+        relay::authenticate(&mut PamHandle(handle), &options.collect::<Vec<_>>())
     });
-    if matches!(outcome, Ok(Outcome::Stop)) { AUTH_ERR } else { IGNORE }
+    if matches!(outcome, Ok(RelayOutcome::Stop)) { PAM_AUTH_ERR } else { PAM_IGNORE }
 }
 
 #[unsafe(no_mangle)]
 extern "C" fn pam_sm_setcred(_: *mut c_void, _: c_int, _: c_int, _: *const *const c_char) -> c_int {
-    IGNORE
+    PAM_IGNORE
 }

@@ -11,17 +11,17 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 use zeroize::Zeroizing;
 
-const PROGRAM: &str = "/usr/bin/passquorum-client";
+const CLIENT_PATH: &str = "/usr/bin/passquorum-client";
 /// The kinds of screen. Each is an option that lists PAM services.
-const SCREENS: [&str; 3] = ["console", "dialog", "field"];
-const LANGUAGE: [&str; 4] = ["LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG"];
+const SCREEN_KINDS: [&str; 3] = ["console", "dialog", "field"];
+const LOCALE_ENV_VARS: [&str; 4] = ["LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG"];
 /// How long the program may be silent. The user's time does not count.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(90);
-const LONGEST_MESSAGE: usize = 16 * 1024;
+const MAX_MESSAGE_BYTES: usize = 16 * 1024;
 
 /// With the numbers of `security/_pam_types.h`.
 #[derive(Clone, Copy)]
-pub(crate) enum Item {
+pub(crate) enum PamItem {
     Service = 1,
     User = 2,
     RemoteHost = 4,
@@ -30,7 +30,7 @@ pub(crate) enum Item {
 
 /// With the numbers of `security/_pam_types.h`.
 #[derive(Clone, Copy)]
-pub(crate) enum Style {
+pub(crate) enum PamMessageStyle {
     HiddenPrompt = 1,
     VisiblePrompt = 2,
     Error = 3,
@@ -38,37 +38,37 @@ pub(crate) enum Style {
 }
 
 /// The program that has loaded the module, such as a display manager.
-pub(crate) trait Host {
+pub(crate) trait PamHost {
     fn is_root(&self) -> bool;
-    fn item(&self, item: Item) -> Option<&CStr>;
+    fn item(&self, item: PamItem) -> Option<&CStr>;
     /// Asks only if no earlier module has.
     fn ask_password(&mut self);
     fn set_password(&mut self, password: &CStr) -> bool;
     /// The answer, if it is a prompt and the user did not cancel.
-    fn converse(&mut self, style: Style, text: &CStr) -> Option<Zeroizing<Vec<u8>>>;
+    fn converse(&mut self, style: PamMessageStyle, text: &CStr) -> Option<Zeroizing<Vec<u8>>>;
     fn delay_failure(&mut self, delay: Duration);
 }
 
-pub(crate) enum Outcome {
+pub(crate) enum RelayOutcome {
     /// The next module checks the password.
     Continue,
     /// What the user typed was no password, so no other module needs to see or count it.
     Stop,
 }
 
-pub(crate) fn authenticate(host: &mut impl Host, options: &[&str]) -> Outcome {
+pub(crate) fn authenticate(host: &mut impl PamHost, options: &[&str]) -> RelayOutcome {
     if options.contains(&"ask") {
         host.ask_password();
     }
-    let is_local = host.item(Item::RemoteHost).is_none_or(CStr::is_empty);
-    let is_call = host.item(Item::Password).is_some_and(|typed| typed.to_bytes().starts_with(b"?"));
-    let service = host.item(Item::Service).and_then(|service| service.to_str().ok());
+    let is_local = host.item(PamItem::RemoteHost).is_none_or(CStr::is_empty);
+    let is_call = host.item(PamItem::Password).is_some_and(|typed| typed.to_bytes().starts_with(b"?"));
+    let service = host.item(PamItem::Service).and_then(|service| service.to_str().ok());
     let screen = service.and_then(|service| screen(options, service));
     let Some(screen) = screen.filter(|_| is_call && is_local && host.is_root()) else {
-        return Outcome::Continue;
+        return RelayOutcome::Continue;
     };
     // If the program is missing or fails, a password that begins with `?` must still work.
-    run(host, screen, hold(options)).unwrap_or(Outcome::Continue)
+    run(host, screen, hold(options)).unwrap_or(RelayOutcome::Continue)
 }
 
 /// How long a failing logon waits, on a screen that shows a message only until then.
@@ -79,18 +79,18 @@ fn hold(options: &[&str]) -> Duration {
 
 fn screen<'o>(options: &[&'o str], service: &str) -> Option<&'o str> {
     let lists = options.iter().filter_map(|option| option.split_once('='));
-    let mut screens = lists.filter(|(screen, _)| SCREENS.contains(screen));
+    let mut screens = lists.filter(|(screen, _)| SCREEN_KINDS.contains(screen));
     screens.find(|(_, services)| services.split(',').any(|one| one == service)).map(|(screen, _)| screen)
 }
 
-fn run(host: &mut impl Host, screen: &str, hold: Duration) -> io::Result<Outcome> {
+fn run(host: &mut impl PamHost, screen: &str, hold: Duration) -> io::Result<RelayOutcome> {
     // Unlike a pipe, a socket does not end the host by SIGPIPE.
     let (socket, theirs) = UnixStream::pair()?;
     socket.set_read_timeout(Some(IDLE_TIMEOUT))?;
-    let mut program = Command::new(PROGRAM)
+    let mut program = Command::new(CLIENT_PATH)
         .args(["pam", screen])
         .env_clear()
-        .envs(LANGUAGE.iter().filter_map(|name| Some((name, std::env::var_os(name)?))))
+        .envs(LOCALE_ENV_VARS.iter().filter_map(|name| Some((name, std::env::var_os(name)?))))
         .stdin(OwnedFd::from(theirs))
         .stdout(Stdio::null())
         .stderr(Stdio::null())
@@ -105,8 +105,8 @@ fn run(host: &mut impl Host, screen: &str, hold: Duration) -> io::Result<Outcome
     outcome
 }
 
-fn relay(host: &mut impl Host, mut socket: &UnixStream, hold: Duration) -> io::Result<Outcome> {
-    for item in [Item::User, Item::Password] {
+fn relay(host: &mut impl PamHost, mut socket: &UnixStream, hold: Duration) -> io::Result<RelayOutcome> {
+    for item in [PamItem::User, PamItem::Password] {
         socket.write_all(host.item(item).unwrap_or_default().to_bytes_with_nul())?;
     }
     loop {
@@ -114,27 +114,31 @@ fn relay(host: &mut impl Host, mut socket: &UnixStream, hold: Duration) -> io::R
         let (kind, text) = message.split_first().ok_or(io::ErrorKind::InvalidData)?;
         let text = CStr::from_bytes_with_nul(text).map_err(io::Error::other)?;
         match kind {
-            b'i' => drop(host.converse(Style::Information, text)),
-            b'e' => drop(host.converse(Style::Error, text)),
+            b'i' => drop(host.converse(PamMessageStyle::Information, text)),
+            b'e' => drop(host.converse(PamMessageStyle::Error, text)),
             b'v' | b'h' => {
-                let style = if *kind == b'v' { Style::VisiblePrompt } else { Style::HiddenPrompt };
-                let Some(answer) = host.converse(style, text) else { return Ok(Outcome::Stop) };
+                let style = if *kind == b'v' {
+                    PamMessageStyle::VisiblePrompt
+                } else {
+                    PamMessageStyle::HiddenPrompt
+                };
+                let Some(answer) = host.converse(style, text) else { return Ok(RelayOutcome::Stop) };
                 socket.write_all(&answer)?;
                 socket.write_all(&[0])?;
             }
             b'w' => host.delay_failure(hold),
-            b'c' => return Ok(Outcome::Continue),
-            b'p' if host.set_password(text) => return Ok(Outcome::Continue),
-            _ => return Ok(Outcome::Stop),
+            b'c' => return Ok(RelayOutcome::Continue),
+            b'p' if host.set_password(text) => return Ok(RelayOutcome::Continue),
+            _ => return Ok(RelayOutcome::Stop),
         }
     }
 }
 
 /// Byte by byte into memory that never moves, so that no copy of a password stays behind.
 fn receive(mut socket: &UnixStream) -> io::Result<Zeroizing<Vec<u8>>> {
-    let mut message = Zeroizing::new(Vec::with_capacity(LONGEST_MESSAGE));
+    let mut message = Zeroizing::new(Vec::with_capacity(MAX_MESSAGE_BYTES));
     while message.last() != Some(&0) {
-        if message.len() == LONGEST_MESSAGE {
+        if message.len() == MAX_MESSAGE_BYTES {
             return Err(io::ErrorKind::InvalidData.into());
         }
         let mut byte = [0];

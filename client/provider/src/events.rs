@@ -14,12 +14,12 @@ type WrappedTile<'a> = Ref<'a, ICredentialProviderCredential>;
 
 /// The wrapped tile holds this until `UnAdvise`, which ends the circle of references.
 #[implement(ICredentialProviderCredentialEvents2)]
-pub(crate) struct Events {
+pub(crate) struct TileEvents {
     pub(crate) screen: ICredentialProviderCredentialEvents,
     pub(crate) tile: ICredentialProviderCredential,
 }
 
-impl Events {
+impl TileEvents {
     /// Every Windows since 8 has it.
     fn second(&self) -> Result<ICredentialProviderCredentialEvents2> {
         self.screen.cast()
@@ -27,7 +27,7 @@ impl Events {
 }
 
 // SAFETY, for each method: the arguments are the wrapped tile's own, for the same method.
-impl ICredentialProviderCredentialEvents_Impl for Events_Impl {
+impl ICredentialProviderCredentialEvents_Impl for TileEvents_Impl {
     fn SetFieldState(
         &self,
         _: WrappedTile<'_>,
@@ -86,7 +86,7 @@ impl ICredentialProviderCredentialEvents_Impl for Events_Impl {
 }
 
 // SAFETY: as above.
-impl ICredentialProviderCredentialEvents2_Impl for Events_Impl {
+impl ICredentialProviderCredentialEvents2_Impl for TileEvents_Impl {
     fn BeginFieldUpdates(&self) -> Result<()> {
         unsafe { self.second()?.BeginFieldUpdates() }
     }

@@ -10,9 +10,9 @@ use windows::Win32::System::Com::{IClassFactory, IClassFactory_Impl};
 use windows_core::{BOOL, GUID, HRESULT, IUnknown, Interface as _, Ref, Result, implement};
 
 #[implement(IClassFactory)]
-struct Factory(fn() -> Result<IUnknown>);
+struct ClassFactory(fn() -> Result<IUnknown>);
 
-impl IClassFactory_Impl for Factory_Impl {
+impl IClassFactory_Impl for ClassFactory_Impl {
     fn CreateInstance(
         &self,
         outer: Ref<'_, IUnknown>,
@@ -52,9 +52,9 @@ unsafe extern "system" fn DllGetClassObject(
     result: *mut *mut c_void,
 ) -> HRESULT {
     let factory = |class: Option<&GUID>| match class {
-        Some(&providers::WRAPPER) => Ok(Factory(provider::wrapper).into()),
-        Some(&providers::SEPARATE_TILE) => Ok(Factory(provider::separate_tile).into()),
-        Some(&providers::FILTER) => Ok(Factory(|| Ok(filter::Filter.into())).into()),
+        Some(&providers::WRAPPER_CLSID) => Ok(ClassFactory(provider::wrapper).into()),
+        Some(&providers::SEPARATE_TILE_CLSID) => Ok(ClassFactory(provider::separate_tile).into()),
+        Some(&providers::FILTER_CLSID) => Ok(ClassFactory(|| Ok(filter::ProviderFilter.into())).into()),
         _ => Err(CLASS_E_CLASSNOTAVAILABLE.into()),
     };
     // SAFETY: as the caller promises.

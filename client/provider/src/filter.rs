@@ -2,8 +2,8 @@
 
 use crate::com::{guarded, is_logon};
 use crate::links::log_error;
-use passquorum_client::settings::Settings;
-use passquorum_win32::providers::{self, FILTER, SEPARATE_TILE, WRAPPER};
+use passquorum_client::settings::ClientSettings;
+use passquorum_win32::providers::{self, FILTER_CLSID, SEPARATE_TILE_CLSID, WRAPPER_CLSID};
 use passquorum_win32::{computer, policy};
 use std::slice;
 use windows::Win32::Foundation::E_NOTIMPL;
@@ -15,17 +15,18 @@ use windows::Win32::UI::Shell::{
 use windows_core::{BOOL, GUID, Result, implement};
 
 /// Counts the logon screens that hid the other provider and then did not get to our link, as after a crash.
-const UNFINISHED: &str = "UnfinishedStarts";
+const UNFINISHED_STARTS_VALUE: &str = "UnfinishedStarts";
 /// After so many the client leaves the other provider alone until Windows restarts.
-const MOST_UNFINISHED: u32 = 3;
+const MAX_UNFINISHED_STARTS: u32 = 3;
 
 fn unfinished() -> Option<u32> {
-    let count = computer::until_restart().ok()?.get_string(UNFINISHED);
+    let count = computer::until_restart().ok()?.get_string(UNFINISHED_STARTS_VALUE);
     Some(count.ok().and_then(|count| count.parse().ok()).unwrap_or(0))
 }
 
 fn set_unfinished(count: u32) -> bool {
-    computer::until_restart().is_ok_and(|key| key.set_string(UNFINISHED, count.to_string()).is_ok())
+    computer::until_restart()
+        .is_ok_and(|key| key.set_string(UNFINISHED_STARTS_VALUE, count.to_string()).is_ok())
 }
 
 /// The logon screen has read our link from a wrapped tile, or the other provider has no tile.
@@ -39,14 +40,14 @@ fn create(class: GUID) -> Result<ICredentialProvider> {
 }
 
 /// The provider to wrap. None in a remote session, whose credentials Windows hands to that provider by its id.
-pub(crate) fn wrapped(settings: &Settings) -> Result<ICredentialProvider> {
+pub(crate) fn wrapped(settings: &ClientSettings) -> Result<ICredentialProvider> {
     let class = providers::to_wrap(settings).ok_or(E_NOTIMPL)?;
     // Windows may turn a provider off only after our filter.
-    if [WRAPPER, SEPARATE_TILE, FILTER].contains(&class)
+    if [WRAPPER_CLSID, SEPARATE_TILE_CLSID, FILTER_CLSID].contains(&class)
         || !providers::is_in_use(class)
-        || !providers::is_in_use(WRAPPER)
+        || !providers::is_in_use(WRAPPER_CLSID)
         || computer::is_remote_session()
-        || unfinished().is_none_or(|count| count > MOST_UNFINISHED)
+        || unfinished().is_none_or(|count| count > MAX_UNFINISHED_STARTS)
     {
         return Err(E_NOTIMPL.into());
     }
@@ -57,31 +58,31 @@ pub(crate) fn wrapped(settings: &Settings) -> Result<ICredentialProvider> {
 fn hidden(classes: &[GUID], allowed: &[BOOL]) -> Option<GUID> {
     let class = providers::to_wrap(&policy::read().0)?;
     let is_allowed = |wanted| classes.iter().zip(allowed).any(|(class, is)| *class == wanted && is.as_bool());
-    let count = unfinished().filter(|count| *count <= MOST_UNFINISHED)?;
-    if !is_allowed(WRAPPER) || computer::is_remote_session() {
+    let count = unfinished().filter(|count| *count <= MAX_UNFINISHED_STARTS)?;
+    if !is_allowed(WRAPPER_CLSID) || computer::is_remote_session() {
         return None;
     }
     // A provider that another filter has hidden must not come back through us.
     Some(if classes.contains(&class) && !is_allowed(class) {
-        WRAPPER
-    } else if let Err(error) = create(WRAPPER) {
+        WRAPPER_CLSID
+    } else if let Err(error) = create(WRAPPER_CLSID) {
         log_error(format_args!(
             "cannot wrap the provider {{{class:?}}}: {}; check CredentialProviderGuid",
             error.code()
         ));
-        WRAPPER
-    } else if !set_unfinished(count + 1) || count == MOST_UNFINISHED {
+        WRAPPER_CLSID
+    } else if !set_unfinished(count + 1) || count == MAX_UNFINISHED_STARTS {
         log_error("the logon screen did not show the link; it has a tile of its own until Windows restarts");
-        WRAPPER
+        WRAPPER_CLSID
     } else {
         class
     })
 }
 
 #[implement(ICredentialProviderFilter)]
-pub(crate) struct Filter;
+pub(crate) struct ProviderFilter;
 
-impl ICredentialProviderFilter_Impl for Filter_Impl {
+impl ICredentialProviderFilter_Impl for ProviderFilter_Impl {
     fn Filter(
         &self,
         scenario: CREDENTIAL_PROVIDER_USAGE_SCENARIO,

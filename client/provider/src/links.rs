@@ -1,62 +1,62 @@
 //! The fields that we add to a tile, and what a click on them starts.
 
-use passquorum_client::settings::Settings;
-use passquorum_win32::policy::{self, State};
-use passquorum_win32::process::{self, Child, Children};
+use passquorum_client::settings::ClientSettings;
+use passquorum_win32::policy::{self, StateFolder};
+use passquorum_win32::process::{self, ChildProcessPolicy, JobProcess};
 use passquorum_win32::{computer, logon_screen, providers};
 use std::fmt::Display;
 use std::io;
 use std::sync::{Mutex, PoisonError};
 use windows::Win32::Foundation::{E_FAIL, HWND};
 
-const PROGRAM: &str = "passquorum-windows-client.exe";
+const CLIENT_EXE: &str = "passquorum-windows-client.exe";
 
 /// The window that a link has opened. It ends with the next click, or with the logon screen.
-static OPEN: Mutex<Option<Child>> = Mutex::new(None);
+static WINDOW_PROCESS: Mutex<Option<JobProcess>> = Mutex::new(None);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Kind {
+pub(crate) enum TileFieldKind {
     Title,
     Site,
     Offline,
 }
 
 #[derive(Clone)]
-pub(crate) struct Field {
-    pub(crate) kind: Kind,
+pub(crate) struct TileField {
+    pub(crate) kind: TileFieldKind,
     pub(crate) text: String,
 }
 
-pub(crate) fn fields(settings: &Settings, with_title: bool) -> Vec<Field> {
+pub(crate) fn fields(settings: &ClientSettings, with_title: bool) -> Vec<TileField> {
     let language = policy::language();
     let is_offline_offered = settings.offline_reset && !computer::is_remote_session();
     let all = [
-        (with_title, Kind::Title, settings.tile_text(&language)),
-        (true, Kind::Site, settings.link_text(&language)),
-        (is_offline_offered, Kind::Offline, settings.offline_text(&language)),
+        (with_title, TileFieldKind::Title, settings.tile_text(&language)),
+        (true, TileFieldKind::Site, settings.link_text(&language)),
+        (is_offline_offered, TileFieldKind::Offline, settings.offline_text(&language)),
     ];
     all.into_iter()
         .filter(|(is_shown, ..)| *is_shown)
-        .map(|(_, kind, text)| Field { kind, text: text.into() })
+        .map(|(_, kind, text)| TileField { kind, text: text.into() })
         .collect()
 }
 
 pub(crate) fn log_error(message: impl Display) {
-    if let Ok(state) = State::open(&policy::read().0, "logon-screen") {
+    if let Ok(state) = StateFolder::open(&policy::read().0, "logon-screen") {
         state.log.error(message);
     }
 }
 
 /// `user` is the SID of the tile's user, if it has one. `owner` is the logon screen's window.
-pub(crate) fn click(kind: Kind, user: Option<&str>, owner: HWND) -> windows_core::Result<()> {
+pub(crate) fn click(kind: TileFieldKind, user: Option<&str>, owner: HWND) -> windows_core::Result<()> {
     let (command, user, children) = match kind {
-        Kind::Title => return Ok(()),
-        Kind::Site => ("window", None, Children::InOwnJob),
-        Kind::Offline => ("offline", user, Children::None),
+        TileFieldKind::Title => return Ok(()),
+        TileFieldKind::Site => ("window", None, ChildProcessPolicy::InOwnJob),
+        TileFieldKind::Offline => ("offline", user, ChildProcessPolicy::None),
     };
     let owner = owner.0.addr().to_string();
-    let arguments: Vec<_> = [logon_screen::OPTION, &owner, command].into_iter().chain(user).collect();
-    let mut open = OPEN.lock().unwrap_or_else(PoisonError::into_inner);
+    let arguments: Vec<_> = [logon_screen::WINDOW_OPTION, &owner, command].into_iter().chain(user).collect();
+    let mut open = WINDOW_PROCESS.lock().unwrap_or_else(PoisonError::into_inner);
     *open = None;
     *open = Some(start(&arguments, children).map_err(|error| {
         log_error(format_args!("the link does not work: {error}; install the client again"));
@@ -66,9 +66,9 @@ pub(crate) fn click(kind: Kind, user: Option<&str>, owner: HWND) -> windows_core
 }
 
 /// The program lies beside this library.
-fn start(arguments: &[&str], children: Children) -> io::Result<Child> {
-    let library = providers::library(providers::WRAPPER);
+fn start(arguments: &[&str], children: ChildProcessPolicy) -> io::Result<JobProcess> {
+    let library = providers::library(providers::WRAPPER_CLSID);
     let library =
         library.ok_or_else(|| io::Error::other("the provider is not registered with its whole path"))?;
-    process::start(&library.with_file_name(PROGRAM), arguments, children)
+    process::start(&library.with_file_name(CLIENT_EXE), arguments, children)
 }

@@ -1,7 +1,7 @@
 //! `ICredentialProvider`: another provider's fields and tiles with ours behind them, or ours alone.
 
 use crate::com::{self, guarded, put};
-use crate::links::{self, Field, Kind};
+use crate::links::{self, TileField, TileFieldKind};
 use crate::{filter, tile};
 use passquorum_win32::policy;
 use std::cell::RefCell;
@@ -16,9 +16,9 @@ use windows::Win32::UI::Shell::{
 };
 use windows_core::{BOOL, GUID, IUnknown, Interface as _, Ref, Result, implement};
 
-struct Provider {
+struct CredentialProvider {
     inner: Option<ICredentialProvider>,
-    fields: Vec<Field>,
+    fields: Vec<TileField>,
     /// Each of the other provider's tiles with ours for it, so that a tile stays the same object.
     tiles: RefCell<Vec<(Option<usize>, ICredentialProviderCredential)>>,
 }
@@ -38,16 +38,16 @@ pub(crate) fn separate_tile() -> Result<IUnknown> {
 }
 
 /// Windows tells the two generations of providers apart by `ICredentialProviderSetUserArray`, so ours is of the other's.
-fn create(inner: Option<ICredentialProvider>, fields: Vec<Field>) -> IUnknown {
+fn create(inner: Option<ICredentialProvider>, fields: Vec<TileField>) -> IUnknown {
     let users = inner.as_ref().and_then(|inner| inner.cast().ok());
-    let provider = Provider { inner, fields, tiles: RefCell::default() };
+    let provider = CredentialProvider { inner, fields, tiles: RefCell::default() };
     match users {
-        Some(users) => SecondGeneration(provider, users).into(),
-        None => FirstGeneration(provider).into(),
+        Some(users) => ProviderV2(provider, users).into(),
+        None => ProviderV1(provider).into(),
     }
 }
 
-impl Provider {
+impl CredentialProvider {
     fn inner(&self) -> Result<&ICredentialProvider> {
         Ok(self.inner.as_ref().ok_or(E_NOTIMPL)?)
     }
@@ -79,7 +79,7 @@ impl Provider {
         let field = self.fields.get((index - count) as usize).ok_or(E_INVALIDARG)?;
         com::allocated(&[Descriptor {
             dwFieldID: first.saturating_add(index - count),
-            cpft: if field.kind == Kind::Title { CPFT_LARGE_TEXT } else { CPFT_COMMAND_LINK },
+            cpft: if field.kind == TileFieldKind::Title { CPFT_LARGE_TEXT } else { CPFT_COMMAND_LINK },
             pszLabel: com::allocated_text(&field.text)?,
             guidFieldType: GUID::zeroed(),
         }])
@@ -121,12 +121,12 @@ impl Provider {
 }
 
 #[implement(ICredentialProvider)]
-struct FirstGeneration(Provider);
+struct ProviderV1(CredentialProvider);
 
 #[implement(ICredentialProvider, ICredentialProviderSetUserArray)]
-struct SecondGeneration(Provider, ICredentialProviderSetUserArray);
+struct ProviderV2(CredentialProvider, ICredentialProviderSetUserArray);
 
-impl ICredentialProviderSetUserArray_Impl for SecondGeneration_Impl {
+impl ICredentialProviderSetUserArray_Impl for ProviderV2_Impl {
     fn SetUserArray(&self, users: Ref<'_, ICredentialProviderUserArray>) -> Result<()> {
         // SAFETY: the argument is the logon screen's own.
         unsafe { self.1.SetUserArray(users.as_ref()) }
@@ -177,4 +177,4 @@ macro_rules! provider_methods {
     )*};
 }
 
-provider_methods!(FirstGeneration_Impl, SecondGeneration_Impl);
+provider_methods!(ProviderV1_Impl, ProviderV2_Impl);

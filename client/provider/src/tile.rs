@@ -2,9 +2,9 @@
 //! is passed on as a pointer and never read.
 
 use crate::com::{self, guarded, put};
-use crate::events::Events;
+use crate::events::TileEvents;
 use crate::filter;
-use crate::links::{self, Field, Kind};
+use crate::links::{self, TileField, TileFieldKind};
 use std::cell::Cell;
 use windows::Win32::Foundation::{E_INVALIDARG, E_NOTIMPL, NTSTATUS};
 use windows::Win32::Graphics::Gdi::HBITMAP;
@@ -20,24 +20,24 @@ struct Tile {
     inner: Option<Credential>,
     /// The id of the first of our fields.
     first: u32,
-    fields: Vec<Field>,
+    fields: Vec<TileField>,
     /// From `Advise` to `UnAdvise`.
     screen: Cell<Option<ScreenEvents>>,
 }
 
 /// The tile belongs to a user, or connects to a network first, if the wrapped one does.
-pub(crate) fn create(inner: Option<Credential>, first: u32, fields: Vec<Field>) -> Credential {
+pub(crate) fn create(inner: Option<Credential>, first: u32, fields: Vec<TileField>) -> Credential {
     let tile = Tile { inner, first, fields, screen: Cell::new(None) };
     match (tile.inner_as::<UsersCredential>().is_ok(), tile.inner_as::<Connectable>().is_ok()) {
         (false, false) => PlainTile(tile).into(),
-        (true, false) => UsersTile(tile).into(),
-        (false, true) => ConnectingTile(tile).into(),
-        (true, true) => UsersConnectingTile(tile).into(),
+        (true, false) => UserTile(tile).into(),
+        (false, true) => ConnectableTile(tile).into(),
+        (true, true) => ConnectableUserTile(tile).into(),
     }
 }
 
 impl Tile {
-    fn own(&self, id: u32) -> Option<&Field> {
+    fn own(&self, id: u32) -> Option<&TileField> {
         self.fields.get(id.checked_sub(self.first)? as usize)
     }
 
@@ -53,19 +53,20 @@ impl Tile {
     fn advise(&self, screen: &ScreenEvents, tile: Credential) -> Result<()> {
         self.screen.set(Some(screen.clone()));
         let Some(inner) = &self.inner else { return Ok(()) };
-        let events = api::ICredentialProviderCredentialEvents2::from(Events { screen: screen.clone(), tile });
+        let events =
+            api::ICredentialProviderCredentialEvents2::from(TileEvents { screen: screen.clone(), tile });
         // SAFETY: the wrapped tile adds its own reference.
         unsafe { inner.Advise(&events) }
     }
 
-    fn text(&self, field: &Field) -> Result<PWSTR> {
-        if self.inner.is_some() && field.kind == Kind::Site {
+    fn text(&self, field: &TileField) -> Result<PWSTR> {
+        if self.inner.is_some() && field.kind == TileFieldKind::Site {
             filter::note_success();
         }
         com::allocated_text(&field.text)
     }
 
-    fn click(&self, field: &Field) -> Result<()> {
+    fn click(&self, field: &TileField) -> Result<()> {
         let screen = self.screen.take();
         self.screen.set(screen.clone());
         // SAFETY: the calls take no pointer. The SID is ours to free.
@@ -91,13 +92,13 @@ unsafe fn no_status(text: *mut PWSTR, icon: *mut Icon) -> Result<()> {
 struct PlainTile(Tile);
 
 #[implement(Credential, WithOptions, UsersCredential)]
-struct UsersTile(Tile);
+struct UserTile(Tile);
 
 #[implement(Credential, WithOptions, Connectable)]
-struct ConnectingTile(Tile);
+struct ConnectableTile(Tile);
 
 #[implement(Credential, WithOptions, UsersCredential, Connectable)]
-struct UsersConnectingTile(Tile);
+struct ConnectableUserTile(Tile);
 
 /// The interfaces of a class are fixed, so each set of them is a class with the same methods.
 macro_rules! tile_methods {
@@ -128,7 +129,7 @@ macro_rules! tile_methods {
                 interaction: *mut api::CREDENTIAL_PROVIDER_FIELD_INTERACTIVE_STATE,
             ) -> Result<()> {
                 let shown = match self.0.own(id).map(|field| field.kind) {
-                    Some(Kind::Title) => api::CPFS_DISPLAY_IN_BOTH,
+                    Some(TileFieldKind::Title) => api::CPFS_DISPLAY_IN_BOTH,
                     Some(_) => api::CPFS_DISPLAY_IN_SELECTED_TILE,
                     None => return unsafe { self.0.holder_of(id)?.GetFieldState(id, state, interaction) },
                 };
@@ -227,4 +228,4 @@ macro_rules! tile_methods {
     )*};
 }
 
-tile_methods!(PlainTile_Impl, UsersTile_Impl, ConnectingTile_Impl, UsersConnectingTile_Impl);
+tile_methods!(PlainTile_Impl, UserTile_Impl, ConnectableTile_Impl, ConnectableUserTile_Impl);

@@ -4,9 +4,9 @@
 mod site;
 
 use crate::process::is_system;
-use crate::window::{End, Frame};
+use crate::window::{WindowFrame, WindowOutcome};
 use passquorum_windows::calls::check;
-use site::Site;
+use site::BrowserHost;
 use std::ffi::{CString, c_void};
 use std::io;
 use std::ptr::{self, null};
@@ -23,14 +23,14 @@ use windows_sys::Win32::UI::Input::KeyboardAndMouse as keys;
 use windows_sys::Win32::UI::WindowsAndMessaging as api;
 
 /// `INTERNET_OPTION_PROXY`. It holds for this process only.
-const PROXY: u32 = 38;
+const INTERNET_OPTION_PROXY: u32 = 38;
 
 #[link(name = "wininet")]
 unsafe extern "system" {
     fn InternetSetOptionA(session: *const c_void, option: u32, value: *const c_void, bytes: u32) -> i32;
 }
 
-pub struct Visit<'a> {
+pub struct BrowserOptions<'a> {
     pub title: &'a str,
     pub url: &'a str,
     /// `HOST:PORT`.
@@ -41,24 +41,24 @@ pub struct Visit<'a> {
     pub idle: Duration,
 }
 
-impl Visit<'_> {
+impl BrowserOptions<'_> {
     /// Returns when the user closes the window: `true`, or `false` if the first page did not load.
     pub fn show(self) -> io::Result<bool> {
         if is_system()? {
             return Err(io::Error::other("the browser does not run as SYSTEM; use the command `window`"));
         }
         use_proxy(self.proxy)?;
-        let frame = Frame::new(self.title, false)?;
+        let frame = WindowFrame::new(self.title, false)?;
         let end = self.run_in(&frame);
         Ok(end.map_err(|error| io::Error::other(format!("the web browser control failed: {error}")))?
-            != End::Failed)
+            != WindowOutcome::Failed)
     }
 
-    fn run_in(self, frame: &Frame) -> windows_core::Result<End> {
+    fn run_in(self, frame: &WindowFrame) -> windows_core::Result<WindowOutcome> {
         let window = HWND(frame.window);
         let room = frame.show(800, 640);
         let area = RECT { left: 0, top: 0, right: room.right, bottom: room.bottom };
-        let site: IOleClientSite = Site::new(window, area, self.allows).into();
+        let site: IOleClientSite = BrowserHost::new(window, area, self.allows).into();
         let empty = VARIANT::default();
         let empty = Some(&raw const empty);
         // SAFETY: the window, the area and the variant outlive the control's use. Both crates declare the same `MSG`.
@@ -112,13 +112,19 @@ fn is_shortcut(message: &api::MSG) -> bool {
 fn use_proxy(proxy: Option<&str>) -> io::Result<()> {
     /// `INTERNET_PROXY_INFO`: direct is 1 and a proxy is 3; the proxy; the exceptions.
     #[repr(C)]
-    struct Setting(u32, *const i8, *const i8);
+    struct InternetProxyInfo(u32, *const i8, *const i8);
     let proxy = proxy.map(CString::new).transpose()?;
-    let setting =
-        proxy.as_ref().map_or(Setting(1, null(), null()), |proxy| Setting(3, proxy.as_ptr(), c"".as_ptr()));
+    let setting = proxy.as_ref().map_or(InternetProxyInfo(1, null(), null()), |proxy| {
+        InternetProxyInfo(3, proxy.as_ptr(), c"".as_ptr())
+    });
     // SAFETY: the option takes this structure, and copies its texts.
     let result = unsafe {
-        InternetSetOptionA(null(), PROXY, ptr::from_ref(&setting).cast(), size_of::<Setting>() as u32)
+        InternetSetOptionA(
+            null(),
+            INTERNET_OPTION_PROXY,
+            ptr::from_ref(&setting).cast(),
+            size_of::<InternetProxyInfo>() as u32,
+        )
     };
     check("setting the proxy", result)
 }

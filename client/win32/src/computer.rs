@@ -1,7 +1,7 @@
 //! Facts about this computer and session: names, domain, language and random bytes.
 
 use passquorum_windows::calls::{check, check_code, narrow, text, wide};
-use passquorum_windows::security::{Token, account_of};
+use passquorum_windows::security::{WindowsToken, account_of};
 use std::io;
 use std::path::PathBuf;
 use std::ptr::{null, null_mut};
@@ -54,7 +54,7 @@ pub fn name() -> io::Result<String> {
 
 /// The name of the account of this process, without its domain.
 pub fn user() -> io::Result<String> {
-    Ok(account_of(&Token::own()?.user()?)?.1)
+    Ok(account_of(&WindowsToken::own()?.user()?)?.1)
 }
 
 /// The display language, such as `de-AT`. For SYSTEM it is that of the logon screen.
@@ -114,7 +114,7 @@ pub fn controller(of_domain: Option<&str>, again: bool) -> io::Result<String> {
 }
 
 #[derive(Debug, Clone, Copy)]
-pub enum Place {
+pub enum KnownFolder {
     ProgramData,
     /// That of the account of this process.
     LocalData,
@@ -124,7 +124,7 @@ pub enum Place {
     StartMenu,
 }
 
-impl Place {
+impl KnownFolder {
     pub fn path(self) -> io::Result<PathBuf> {
         let id = match self {
             Self::ProgramData => shell::FOLDERID_ProgramData,

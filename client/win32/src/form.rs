@@ -1,6 +1,6 @@
 //! A dialog of standard controls, which screen readers know: texts, codes, a QR code and at most one field.
 
-use crate::window::{End, Frame};
+use crate::window::{WindowFrame, WindowOutcome};
 use passquorum_windows::calls::{check, wide};
 use std::io;
 use std::ptr::{null, null_mut};
@@ -13,21 +13,21 @@ use windows_sys::Win32::UI::WindowsAndMessaging as api;
 use zeroize::Zeroizing;
 
 /// In pixels. Windows scales the dialog for dense screens.
-const WIDTH: i32 = 720;
-const MARGIN: i32 = 20;
-const GAP: i32 = 10;
-const QR_SIDE: usize = 260;
+const WIDTH_PX: i32 = 720;
+const MARGIN_PX: i32 = 20;
+const GAP_PX: i32 = 10;
+const QR_SIZE_PX: usize = 260;
 /// The white modules around a QR code.
-const QUIET: usize = 4;
+const QUIET_ZONE_MODULES: usize = 4;
 /// The most UTF-16 units that Windows takes as a password.
-const LONGEST: usize = 256;
+const MAX_PASSWORD_LEN: usize = 256;
 const SS_RIGHT: u32 = 0x2;
 const SS_BITMAP: u32 = 0xe;
 const SS_NOPREFIX: u32 = 0x80;
 const EM_SETSEL: u32 = 0xb1;
 const EM_LIMITTEXT: u32 = 0xc5;
 
-pub enum Line {
+pub enum DialogLine {
     Text(String),
     /// Why the last input was refused.
     Problem(String),
@@ -37,26 +37,26 @@ pub enum Line {
     Code(String),
 }
 
-pub struct Field {
+pub struct DialogField {
     pub label: String,
     pub value: String,
     pub is_secret: bool,
 }
 
-pub struct Form {
+pub struct DialogForm {
     pub title: String,
     pub is_right_to_left: bool,
-    pub lines: Vec<Line>,
+    pub lines: Vec<DialogLine>,
     /// The rows of a QR code. Dark is `true`.
     pub qr: Option<Vec<Vec<bool>>>,
-    pub field: Option<Field>,
+    pub field: Option<DialogField>,
     pub confirm: String,
     pub cancel: Option<String>,
 }
 
-struct Drawing(HGDIOBJ);
+struct GdiObject(HGDIOBJ);
 
-impl Drawing {
+impl GdiObject {
     fn font(face: &str, height: i32, weight: u32) -> Self {
         let mut font = gdi::LOGFONTW {
             lfHeight: -height,
@@ -71,10 +71,10 @@ impl Drawing {
 
     /// The picture and its side. It is black on white in every theme.
     fn qr(rows: &[Vec<bool>]) -> (Self, i32) {
-        let modules = rows.len() + 2 * QUIET;
-        let scale = (QR_SIDE / modules).max(2);
+        let modules = rows.len() + 2 * QUIET_ZONE_MODULES;
+        let scale = (QR_SIZE_PX / modules).max(2);
         let side = modules * scale;
-        let module = |pixel: usize| (pixel / scale).checked_sub(QUIET);
+        let module = |pixel: usize| (pixel / scale).checked_sub(QUIET_ZONE_MODULES);
         let is_dark = |at: usize| rows.get(module(at / side)?)?.get(module(at % side)?).copied();
         let pixels: Vec<u32> =
             (0..side * side).map(|at| if is_dark(at) == Some(true) { 0 } else { 0xff_ffff }).collect();
@@ -98,16 +98,23 @@ impl Drawing {
     }
 }
 
-impl Drop for Drawing {
+impl Drop for GdiObject {
     fn drop(&mut self) {
         // SAFETY: the object is ours.
         unsafe { gdi::DeleteObject(self.0) };
     }
 }
 
-impl Frame {
+impl WindowFrame {
     /// `place` is left, top, width and height.
-    fn add(&self, class: &str, text: &str, style: u32, place: [i32; 4], font: &Drawing) -> io::Result<HWND> {
+    fn add(
+        &self,
+        class: &str,
+        text: &str,
+        style: u32,
+        place: [i32; 4],
+        font: &GdiObject,
+    ) -> io::Result<HWND> {
         let class = wide(class);
         let text = wide(text);
         let style = style | api::WS_CHILD | api::WS_VISIBLE;
@@ -149,59 +156,64 @@ fn left_to_right(control: HWND) {
     unsafe { api::SetWindowLongW(control, api::GWL_EXSTYLE, 0) };
 }
 
-impl Form {
+impl DialogForm {
     /// What the user typed. `None` if the user cancels, or does nothing for `idle`.
     pub fn ask(&self, idle: Duration) -> io::Result<Option<Zeroizing<String>>> {
         let [plain, bold] =
-            [gdi::FW_NORMAL, gdi::FW_BOLD].map(|weight| Drawing::font("Segoe UI", 16, weight));
-        let large = Drawing::font("Consolas", 36, gdi::FW_BOLD);
-        let qr = self.qr.as_deref().map(Drawing::qr);
-        let frame = Frame::new(&self.title, self.is_right_to_left)?;
-        let full = WIDTH - 2 * MARGIN;
+            [gdi::FW_NORMAL, gdi::FW_BOLD].map(|weight| GdiObject::font("Segoe UI", 16, weight));
+        let large = GdiObject::font("Consolas", 36, gdi::FW_BOLD);
+        let qr = self.qr.as_deref().map(GdiObject::qr);
+        let frame = WindowFrame::new(&self.title, self.is_right_to_left)?;
+        let full = WIDTH_PX - 2 * MARGIN_PX;
         let side = qr.as_ref().map_or(0, |(_, side)| *side);
-        let mut top = MARGIN;
-        let write = |top: &mut i32, text: &str, font: &Drawing, is_latin: bool| -> io::Result<()> {
-            let width = if *top < MARGIN + side { full - side - GAP } else { full };
+        let mut top = MARGIN_PX;
+        let write = |top: &mut i32, text: &str, font: &GdiObject, is_latin: bool| -> io::Result<()> {
+            let width = if *top < MARGIN_PX + side { full - side - GAP_PX } else { full };
             let text =
                 &if self.is_right_to_left && !is_latin { right_to_left(text) } else { text.to_owned() };
             let height = font.height(text, width);
             let style = SS_NOPREFIX | if is_latin && self.is_right_to_left { SS_RIGHT } else { 0 };
-            let control = frame.add("STATIC", text, style, [MARGIN, *top, width, height], font)?;
+            let control = frame.add("STATIC", text, style, [MARGIN_PX, *top, width, height], font)?;
             if is_latin {
                 left_to_right(control);
             }
-            *top += height + GAP;
+            *top += height + GAP_PX;
             Ok(())
         };
         for line in &self.lines {
             match line {
-                Line::Text(text) => write(&mut top, text, &plain, false),
-                Line::Problem(text) => write(&mut top, text, &bold, false),
-                Line::Address(text) => write(&mut top, text, &bold, true),
-                Line::Code(text) => write(&mut top, text, &large, true),
+                DialogLine::Text(text) => write(&mut top, text, &plain, false),
+                DialogLine::Problem(text) => write(&mut top, text, &bold, false),
+                DialogLine::Address(text) => write(&mut top, text, &bold, true),
+                DialogLine::Code(text) => write(&mut top, text, &large, true),
             }?;
         }
         if let Some((picture, _)) = &qr {
-            let control =
-                frame.add("STATIC", "", SS_BITMAP, [WIDTH - MARGIN - side, MARGIN, side, side], &plain)?;
+            let control = frame.add(
+                "STATIC",
+                "",
+                SS_BITMAP,
+                [WIDTH_PX - MARGIN_PX - side, MARGIN_PX, side, side],
+                &plain,
+            )?;
             left_to_right(control);
             // SAFETY: the picture outlives the frame.
             unsafe {
                 api::SendMessageW(control, api::STM_SETIMAGE, api::IMAGE_BITMAP as usize, picture.0 as isize)
             };
-            top = top.max(MARGIN + side + GAP);
+            top = top.max(MARGIN_PX + side + GAP_PX);
         }
         let mut input = None;
-        if let Some(Field { label, value, is_secret }) = &self.field {
+        if let Some(DialogField { label, value, is_secret }) = &self.field {
             write(&mut top, label, &plain, false)?;
             let kind = api::ES_AUTOHSCROLL | if *is_secret { api::ES_PASSWORD } else { 0 };
             let style = kind.cast_unsigned() | api::WS_BORDER | api::WS_TABSTOP;
-            let control = frame.add("EDIT", value, style, [MARGIN, top, full, 28], &plain)?;
+            let control = frame.add("EDIT", value, style, [MARGIN_PX, top, full, 28], &plain)?;
             left_to_right(control);
             input = Some(control);
-            top += 28 + GAP;
+            top += 28 + GAP_PX;
         }
-        let mut left = MARGIN;
+        let mut left = MARGIN_PX;
         let mut focus = input;
         for (text, id, kind) in [
             (Some(&self.confirm), api::IDOK, api::BS_DEFPUSHBUTTON),
@@ -209,24 +221,24 @@ impl Form {
         ] {
             let Some(text) = text else { continue };
             let style = kind.cast_unsigned() | api::WS_TABSTOP;
-            let button = frame.add("BUTTON", text, style, [left, top + GAP, 140, 34], &plain)?;
+            let button = frame.add("BUTTON", text, style, [left, top + GAP_PX, 140, 34], &plain)?;
             // SAFETY: the call takes no pointer.
             unsafe { api::SetWindowLongPtrW(button, api::GWLP_ID, id as isize) };
             focus.get_or_insert(button);
-            left += 140 + GAP;
+            left += 140 + GAP_PX;
         }
-        frame.show(WIDTH, top + GAP + 34 + MARGIN);
+        frame.show(WIDTH_PX, top + GAP_PX + 34 + MARGIN_PX);
         Ok(wait(&frame, input, focus.unwrap_or(frame.window), idle))
     }
 }
 
-fn wait(frame: &Frame, input: Option<HWND>, focus: HWND, idle: Duration) -> Option<Zeroizing<String>> {
-    let mut units = Zeroizing::new([0_u16; LONGEST + 1]);
+fn wait(frame: &WindowFrame, input: Option<HWND>, focus: HWND, idle: Duration) -> Option<Zeroizing<String>> {
+    let mut units = Zeroizing::new([0_u16; MAX_PASSWORD_LEN + 1]);
     let mut length = 0;
     // SAFETY: all windows exist, and the buffer has the length that the call is given.
     let end = unsafe {
         if let Some(input) = input {
-            api::SendMessageW(input, EM_LIMITTEXT, LONGEST, 0);
+            api::SendMessageW(input, EM_LIMITTEXT, MAX_PASSWORD_LEN, 0);
             api::SendMessageW(input, EM_SETSEL, 0, -1);
         }
         SetFocus(focus);
@@ -238,8 +250,8 @@ fn wait(frame: &Frame, input: Option<HWND>, focus: HWND, idle: Duration) -> Opti
         end
     };
     // With room for all, so that no copy is left behind when it grows.
-    let mut typed = Zeroizing::new(String::with_capacity(3 * LONGEST));
+    let mut typed = Zeroizing::new(String::with_capacity(3 * MAX_PASSWORD_LEN));
     let letters = char::decode_utf16(units.iter().copied().take(length));
     typed.extend(letters.map(|letter| letter.unwrap_or(char::REPLACEMENT_CHARACTER)));
-    (end == End::Confirmed).then_some(typed)
+    (end == WindowOutcome::Confirmed).then_some(typed)
 }

@@ -7,19 +7,19 @@ use windows_sys::Win32::Foundation::HWND;
 use windows_sys::Win32::UI::Input::KeyboardAndMouse as input;
 
 /// The option by which the credential provider passes the logon screen's window, as a number. It is 0 if there is none.
-pub const OPTION: &str = "--logon-screen";
-const BETWEEN_INPUTS: Duration = Duration::from_secs(5);
+pub const WINDOW_OPTION: &str = "--logon-screen";
+const INPUT_INTERVAL: Duration = Duration::from_secs(5);
 
-static OWNER: AtomicUsize = AtomicUsize::new(0);
+static OWNER_WINDOW: AtomicUsize = AtomicUsize::new(0);
 
 /// Makes this window the owner of ours, as `OnCreatingWindow` demands.
 pub fn set_owner(number: &str) {
-    OWNER.store(number.parse().unwrap_or(0), Ordering::Relaxed);
+    OWNER_WINDOW.store(number.parse().unwrap_or(0), Ordering::Relaxed);
 }
 
 #[must_use]
 pub fn owner() -> HWND {
-    std::ptr::without_provenance_mut(OWNER.load(Ordering::Relaxed))
+    std::ptr::without_provenance_mut(OWNER_WINDOW.load(Ordering::Relaxed))
 }
 
 /// Keeps the logon screen from timing out until this process ends. Windows deselects a tile after 30 seconds without input, and
@@ -32,7 +32,7 @@ pub fn keep_awake() -> io::Result<()> {
         loop {
             // SAFETY: there is one structure of that size.
             unsafe { input::SendInput(1, &movement, size_of_val(&movement) as i32) };
-            std::thread::park_timeout(BETWEEN_INPUTS);
+            std::thread::park_timeout(INPUT_INTERVAL);
         }
     };
     std::thread::Builder::new().spawn(repeat).map(drop)

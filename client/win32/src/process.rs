@@ -2,7 +2,7 @@
 
 use crate::logon_screen;
 use passquorum_windows::calls::{check, narrow, wide};
-use passquorum_windows::security::{self, SYSTEM, Token};
+use passquorum_windows::security::{self, SYSTEM_SID, WindowsToken};
 use std::ffi::c_void;
 use std::io;
 use std::os::windows::io::{AsRawHandle as _, FromRawHandle as _, OwnedHandle};
@@ -23,42 +23,42 @@ use windows_sys::Win32::UI::WindowsAndMessaging as windows;
 
 const MEDIUM_INTEGRITY: &str = "S-1-16-8192";
 /// `SE_GROUP_INTEGRITY`.
-const INTEGRITY: u32 = 0x20;
+const SE_GROUP_INTEGRITY: u32 = 0x20;
 /// All of `JOB_OBJECT_UILIMIT_*`: no windows or hooks of other processes, clipboard, settings, desktops or shutdown.
 const UI_LIMITS: u32 = 0xff;
 /// To query and traverse a directory of named objects, and to create objects and directories in it.
-const NAMED_OBJECTS: u32 = 0xf;
+const NAMED_OBJECTS_ACCESS: u32 = 0xf;
 
 /// A process that ends when this is dropped, or when our own ends.
-pub struct Child {
+pub struct JobProcess {
     process: OwnedHandle,
     _job: OwnedHandle,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Children {
+pub enum ChildProcessPolicy {
     None,
     /// They start outside the job, since Windows cannot nest a job that limits the user interface.
     InOwnJob,
 }
 
 /// Starts a program with our rights on our desktop.
-pub fn start(program: &Path, arguments: &[&str], children: Children) -> io::Result<Child> {
+pub fn start(program: &Path, arguments: &[&str], children: ChildProcessPolicy) -> io::Result<JobProcess> {
     let limit = match children {
-        Children::None => jobs::JOB_OBJECT_LIMIT_ACTIVE_PROCESS,
-        Children::InOwnJob => jobs::JOB_OBJECT_LIMIT_SILENT_BREAKAWAY_OK,
+        ChildProcessPolicy::None => jobs::JOB_OBJECT_LIMIT_ACTIVE_PROCESS,
+        ChildProcessPolicy::InOwnJob => jobs::JOB_OBJECT_LIMIT_SILENT_BREAKAWAY_OK,
     };
     spawn(program, arguments, None, job(limit, 0)?)
 }
 
 pub fn is_system() -> io::Result<bool> {
-    Ok(Token::own()?.user()? == SYSTEM)
+    Ok(WindowsToken::own()?.user()? == SYSTEM_SID)
 }
 
 /// Runs a program without privileges and at medium integrity, and returns its exit code. From SYSTEM it runs as a new
 /// logon of LOCAL SERVICE, which is anonymous on the network. From another account it runs as that one.
 pub fn run_confined(program: &Path, arguments: &[&str]) -> io::Result<u32> {
-    let own = Token::own()?;
+    let own = WindowsToken::own()?;
     let mut session = 0_u32;
     let place = (&raw mut session).cast();
     // SAFETY: this class is a number of four bytes.
@@ -67,7 +67,7 @@ pub fn run_confined(program: &Path, arguments: &[&str]) -> io::Result<u32> {
     })?;
     let (token, _guest) = if is_system()? {
         let token = local_service(session)?;
-        let guest = Guest::admit(token.logon()?, session)?;
+        let guest = DesktopGrant::admit(token.logon()?, session)?;
         (token, Some(guest))
     } else {
         (own, None)
@@ -85,27 +85,27 @@ pub fn run_confined(program: &Path, arguments: &[&str]) -> io::Result<u32> {
     Ok(code)
 }
 
-fn local_service(session: u32) -> io::Result<Token> {
+fn local_service(session: u32) -> io::Result<WindowsToken> {
     let name = wide("LocalService");
     let domain = wide("NT AUTHORITY");
     // SAFETY: both texts end with a zero, and the call writes a new handle. The session is a number of four bytes.
     unsafe {
         let log_on = |to| LogonUserW(name.as_ptr(), domain.as_ptr(), null(), LOGON32_LOGON_SERVICE, 0, to);
-        let token = Token::from("logging on as LOCAL SERVICE", log_on)?;
+        let token = WindowsToken::from("logging on as LOCAL SERVICE", log_on)?;
         let session = ptr::from_ref(&session).cast();
         check("choosing the session", SetTokenInformation(token.raw(), TokenSessionId, session, 4))?;
         Ok(token)
     }
 }
 
-fn restricted(token: &Token) -> io::Result<Token> {
-    let administrators = security::sid(security::ADMINISTRATORS)?;
+fn restricted(token: &WindowsToken) -> io::Result<WindowsToken> {
+    let administrators = security::sid(security::ADMINISTRATORS_SID)?;
     let medium = security::sid(MEDIUM_INTEGRITY)?;
     let disabled = SID_AND_ATTRIBUTES { Sid: administrators.0, Attributes: 0 };
-    let label = SID_AND_ATTRIBUTES { Sid: medium.0, Attributes: INTEGRITY };
+    let label = SID_AND_ATTRIBUTES { Sid: medium.0, Attributes: SE_GROUP_INTEGRITY };
     // SAFETY: the SIDs outlive the calls, and the first call writes a new handle.
     unsafe {
-        let token = Token::from("dropping privileges", |to| {
+        let token = WindowsToken::from("dropping privileges", |to| {
             CreateRestrictedToken(token.raw(), DISABLE_MAX_PRIVILEGE, 1, &disabled, 0, null(), 0, null(), to)
         })?;
         let place = ptr::from_ref(&label).cast();
@@ -116,12 +116,12 @@ fn restricted(token: &Token) -> io::Result<Token> {
 }
 
 /// A logon that may show windows on our desktop until this is dropped.
-struct Guest {
+struct DesktopGrant {
     logon: String,
     named_objects: OwnedHandle,
 }
 
-impl Guest {
+impl DesktopGrant {
     fn admit(logon: String, session: u32) -> io::Result<Self> {
         let guest = Self { logon, named_objects: named_objects(session)? };
         for (object, kind, rights) in guest.objects() {
@@ -146,12 +146,12 @@ impl Guest {
         [
             (own_station, SE_WINDOW_OBJECT, station.cast_unsigned()),
             (own_desktop, SE_WINDOW_OBJECT, desktop),
-            (self.named_objects.as_raw_handle(), SE_KERNEL_OBJECT, NAMED_OBJECTS),
+            (self.named_objects.as_raw_handle(), SE_KERNEL_OBJECT, NAMED_OBJECTS_ACCESS),
         ]
     }
 }
 
-impl Drop for Guest {
+impl Drop for DesktopGrant {
     fn drop(&mut self) {
         for (object, kind, _) in self.objects() {
             // SAFETY: each handle is open and of its kind. Rights that stay are those of a logon that has ended.
@@ -171,15 +171,19 @@ fn station_and_desktop() -> [HANDLE; 2] {
 fn named_objects(session: u32) -> io::Result<OwnedHandle> {
     /// `OBJECT_ATTRIBUTES`: length, root, name, flags, and two pointers that stay null.
     #[repr(C)]
-    struct Attributes(u32, HANDLE, *const UNICODE_STRING, u32, [usize; 2]);
+    struct ObjectAttributes(u32, HANDLE, *const UNICODE_STRING, u32, [usize; 2]);
     #[link(name = "ntdll")]
     unsafe extern "system" {
-        fn NtOpenDirectoryObject(handle: *mut HANDLE, access: u32, attributes: *const Attributes) -> i32;
+        fn NtOpenDirectoryObject(
+            handle: *mut HANDLE,
+            access: u32,
+            attributes: *const ObjectAttributes,
+        ) -> i32;
     }
     let mut path = wide(format!(r"\Sessions\{session}\BaseNamedObjects"));
     let bytes = 2 * (path.len() as u16 - 1);
     let name = UNICODE_STRING { Length: bytes, MaximumLength: bytes, Buffer: path.as_mut_ptr() };
-    let attributes = Attributes(size_of::<Attributes>() as u32, null_mut(), &name, 0, [0; 2]);
+    let attributes = ObjectAttributes(size_of::<ObjectAttributes>() as u32, null_mut(), &name, 0, [0; 2]);
     let mut handle = null_mut();
     // SAFETY: the name outlives the call, which writes a new handle if it succeeds.
     unsafe {
@@ -226,7 +230,12 @@ fn name_of(object: HANDLE) -> io::Result<String> {
     check("naming the desktop", named).map(|()| narrow(&name))
 }
 
-fn spawn(program: &Path, arguments: &[&str], token: Option<&Token>, job: OwnedHandle) -> io::Result<Child> {
+fn spawn(
+    program: &Path,
+    arguments: &[&str],
+    token: Option<&WindowsToken>,
+    job: OwnedHandle,
+) -> io::Result<JobProcess> {
     if arguments.iter().any(|argument| argument.contains(['"', '\\', '\0'])) {
         return Err(io::Error::other("an argument has a quotation mark or a backslash"));
     }
@@ -249,7 +258,7 @@ fn spawn(program: &Path, arguments: &[&str], token: Option<&Token>, job: OwnedHa
     let step = format!("starting {}", program.display());
     // SAFETY: all texts end with a zero and outlive the calls. A success writes two new handles.
     unsafe {
-        if let Some(token) = token.map(Token::raw) {
+        if let Some(token) = token.map(WindowsToken::raw) {
             check("making an environment", CreateEnvironmentBlock(&mut environment, token, 0))?;
             let create = threads::CreateProcessAsUserW;
             let created = check(
@@ -273,6 +282,6 @@ fn spawn(program: &Path, arguments: &[&str], token: Option<&Token>, job: OwnedHa
         }
         windows::AllowSetForegroundWindow(started.dwProcessId);
         threads::ResumeThread(started.hThread);
-        Ok(Child { process, _job: job })
+        Ok(JobProcess { process, _job: job })
     }
 }

@@ -1,6 +1,6 @@
 //! In a user's session: a notification, and the user's own browser.
 
-use crate::window::{self, End, Frame};
+use crate::window::{self, WindowFrame, WindowOutcome};
 use passquorum_windows::calls::{check, wide};
 use std::io;
 use std::ptr::{null, null_mut};
@@ -15,7 +15,7 @@ fn fill(place: &mut [u16], text: &str) {
 
 /// Shows a notification, and its icon in the taskbar for `time`. Returns whether the user clicked either.
 pub fn notify(title: &str, text: &str, time: Duration) -> io::Result<bool> {
-    let frame = Frame::new(title, false)?;
+    let frame = WindowFrame::new(title, false)?;
     let mut icon = api::NOTIFYICONDATAW {
         cbSize: size_of::<api::NOTIFYICONDATAW>() as u32,
         hWnd: frame.window,
@@ -34,7 +34,7 @@ pub fn notify(title: &str, text: &str, time: Duration) -> io::Result<bool> {
         check("showing a notification", api::Shell_NotifyIconW(api::NIM_ADD, &icon))?;
         let end = frame.run(time, |_| false);
         api::Shell_NotifyIconW(api::NIM_DELETE, &icon);
-        Ok(end == End::Confirmed)
+        Ok(end == WindowOutcome::Confirmed)
     }
 }
 

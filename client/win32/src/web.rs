@@ -1,6 +1,6 @@
 //! Asks Windows' HTTP client for the way to the site, and whether the site answers there.
 
-use passquorum_client::target::Target;
+use passquorum_client::target_url::TargetUrl;
 use passquorum_windows::calls::{check, text, wide};
 use std::ffi::c_void;
 use std::io;
@@ -9,12 +9,12 @@ use windows_sys::Win32::Foundation::GlobalFree;
 use windows_sys::Win32::Networking::WinHttp as http;
 
 /// For each step of a request, in milliseconds.
-const TIMEOUT: i32 = 10_000;
+const TIMEOUT_MS: i32 = 10_000;
 
 /// A session, a connection or a request.
-struct Handle(*mut c_void);
+struct WinHttpHandle(*mut c_void);
 
-impl Handle {
+impl WinHttpHandle {
     fn of(raw: *mut c_void) -> io::Result<Self> {
         if raw.is_null() { Err(io::Error::last_os_error()) } else { Ok(Self(raw)) }
     }
@@ -29,7 +29,7 @@ impl Handle {
     }
 }
 
-impl Drop for Handle {
+impl Drop for WinHttpHandle {
     fn drop(&mut self) {
         // SAFETY: the handle is open, and ours.
         unsafe { http::WinHttpCloseHandle(self.0) };
@@ -48,7 +48,7 @@ pub fn proxies_by_script(script: &str, url: &str) -> io::Result<Vec<String>> {
     let mut found = http::WINHTTP_PROXY_INFO::default();
     // SAFETY: the texts end with a zero. The results are null or ours to free, and are copied before that.
     unsafe {
-        let session = Handle::session(None)?;
+        let session = WinHttpHandle::session(None)?;
         let ran = check(
             "running the proxy script",
             http::WinHttpGetProxyForUrl(session.0, wide(url).as_ptr(), &mut options, &mut found),
@@ -62,7 +62,7 @@ pub fn proxies_by_script(script: &str, url: &str) -> io::Result<Vec<String>> {
 
 /// Why a request got no answer.
 #[derive(Debug)]
-pub enum Unanswered {
+pub enum WinHttpError {
     UnknownName,
     /// Windows refuses the certificate, or agrees on no TLS with the server.
     Untrusted,
@@ -70,32 +70,32 @@ pub enum Unanswered {
 }
 
 /// Requests the page as the window does, trusting the same CAs. Returns the status.
-pub fn status_of(site: &Target, proxy: Option<&str>) -> Result<u32, Unanswered> {
+pub fn status_of(site: &TargetUrl, proxy: Option<&str>) -> Result<u32, WinHttpError> {
     request(site, proxy).map_err(|error| match error.raw_os_error().unwrap_or_default().cast_unsigned() {
-        http::ERROR_WINHTTP_NAME_NOT_RESOLVED => Unanswered::UnknownName,
+        http::ERROR_WINHTTP_NAME_NOT_RESOLVED => WinHttpError::UnknownName,
         http::ERROR_WINHTTP_SECURE_FAILURE
         | http::ERROR_WINHTTP_SECURE_CHANNEL_ERROR
         | http::ERROR_WINHTTP_SECURE_INVALID_CA
         | http::ERROR_WINHTTP_SECURE_INVALID_CERT
         | http::ERROR_WINHTTP_SECURE_CERT_CN_INVALID
         | http::ERROR_WINHTTP_SECURE_CERT_DATE_INVALID
-        | http::ERROR_WINHTTP_SECURE_CERT_REVOKED => Unanswered::Untrusted,
-        _ => Unanswered::Other(error),
+        | http::ERROR_WINHTTP_SECURE_CERT_REVOKED => WinHttpError::Untrusted,
+        _ => WinHttpError::Other(error),
     })
 }
 
-fn request(site: &Target, proxy: Option<&str>) -> io::Result<u32> {
+fn request(site: &TargetUrl, proxy: Option<&str>) -> io::Result<u32> {
     let host = wide(&site.host);
     let path = wide(&site.path);
     let mut status = 0_u32;
     let flags = if site.is_tls { http::WINHTTP_FLAG_SECURE } else { 0 };
-    let session = Handle::session(proxy)?;
+    let session = WinHttpHandle::session(proxy)?;
     let wanted = http::WINHTTP_QUERY_STATUS_CODE | http::WINHTTP_QUERY_FLAG_NUMBER;
     // SAFETY: the texts end with a zero, each handle outlives those made from it, and the status has four bytes.
     unsafe {
-        http::WinHttpSetTimeouts(session.0, TIMEOUT, TIMEOUT, TIMEOUT, TIMEOUT);
-        let connection = Handle::of(http::WinHttpConnect(session.0, host.as_ptr(), site.port, 0))?;
-        let request = Handle::of(http::WinHttpOpenRequest(
+        http::WinHttpSetTimeouts(session.0, TIMEOUT_MS, TIMEOUT_MS, TIMEOUT_MS, TIMEOUT_MS);
+        let connection = WinHttpHandle::of(http::WinHttpConnect(session.0, host.as_ptr(), site.port, 0))?;
+        let request = WinHttpHandle::of(http::WinHttpOpenRequest(
             connection.0,
             null(),
             path.as_ptr(),

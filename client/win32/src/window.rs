@@ -18,24 +18,25 @@ use windows_sys::Win32::UI::WindowsAndMessaging as api;
 use windows_sys::Win32::UI::WindowsAndMessaging::{HHOOK, MSG};
 
 /// Dialogs, menus, and the browser control's own dialogs and windows.
-const REFUSED: [&str; 4] = ["#32770", "#32768", "Internet Explorer_TridentDlgFrame", "IEFrame"];
+const BLOCKED_WINDOW_CLASSES: [&str; 4] =
+    ["#32770", "#32768", "Internet Explorer_TridentDlgFrame", "IEFrame"];
 
 /// The message for what happens to an icon in the taskbar.
 pub(crate) const ICON_EVENT: u32 = api::WM_APP;
 
 /// Why the loop of messages has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum End {
+pub(crate) enum WindowOutcome {
     Confirmed,
     Closed,
     Failed,
 }
 
 thread_local! {
-    static END: Cell<Option<End>> = const { Cell::new(None) };
+    static END: Cell<Option<WindowOutcome>> = const { Cell::new(None) };
 }
 
-pub(crate) fn end(why: End) {
+pub(crate) fn end(why: WindowOutcome) {
     END.set(Some(why));
     // SAFETY: the message has no pointer. It wakes the loop.
     unsafe { api::PostMessageW(null_mut(), api::WM_NULL, 0, 0) };
@@ -45,10 +46,10 @@ unsafe extern "system" fn procedure(window: HWND, message: u32, first: WPARAM, s
     // SAFETY: Windows passes the arguments that belong to the message.
     unsafe {
         match (message, first as i32) {
-            (api::WM_COMMAND, api::IDOK) => end(End::Confirmed),
-            (api::WM_COMMAND, api::IDCANCEL) | (api::WM_CLOSE, _) => end(End::Closed),
+            (api::WM_COMMAND, api::IDOK) => end(WindowOutcome::Confirmed),
+            (api::WM_COMMAND, api::IDCANCEL) | (api::WM_CLOSE, _) => end(WindowOutcome::Closed),
             (ICON_EVENT, _) if matches!(second as u32, NIN_BALLOONUSERCLICK | api::WM_LBUTTONUP) => {
-                end(End::Confirmed)
+                end(WindowOutcome::Confirmed)
             }
             (api::WM_SETFOCUS, _) => {
                 let first = api::GetNextDlgTabItem(window, null_mut(), 0);
@@ -75,7 +76,7 @@ unsafe extern "system" fn refuse_dialogs(code: i32, window: WPARAM, details: LPA
     unsafe {
         if code == api::HCBT_CREATEWND.cast_signed() {
             api::GetClassNameW(window as HWND, class.as_mut_ptr(), 64);
-            if REFUSED.contains(&narrow(&class).as_str()) {
+            if BLOCKED_WINDOW_CLASSES.contains(&narrow(&class).as_str()) {
                 return 1;
             }
         }
@@ -84,12 +85,12 @@ unsafe extern "system" fn refuse_dialogs(code: i32, window: WPARAM, details: LPA
 }
 
 /// A window above all others that users cannot resize. It is hidden until [`Self::show`].
-pub(crate) struct Frame {
+pub(crate) struct WindowFrame {
     pub(crate) window: HWND,
     hook: HHOOK,
 }
 
-impl Frame {
+impl WindowFrame {
     const STYLE: u32 = api::WS_POPUP | api::WS_CAPTION | api::WS_SYSMENU | api::WS_CLIPCHILDREN;
 
     pub(crate) fn new(title: &str, is_right_to_left: bool) -> io::Result<Self> {
@@ -157,7 +158,7 @@ impl Frame {
     }
 
     /// Passes messages on, except those that `takes`. The window counts as closed after `idle` without a key or a click.
-    pub(crate) fn run(&self, idle: Duration, takes: impl Fn(&mut MSG) -> bool) -> End {
+    pub(crate) fn run(&self, idle: Duration, takes: impl Fn(&mut MSG) -> bool) -> WindowOutcome {
         let mut message = MSG::default();
         let mut used = Instant::now();
         // SAFETY: the window exists, and the message is one that Windows has written.
@@ -168,7 +169,7 @@ impl Frame {
                     return why;
                 }
                 if api::GetMessageW(&mut message, null_mut(), 0, 0) <= 0 || used.elapsed() > idle {
-                    return End::Closed;
+                    return WindowOutcome::Closed;
                 }
                 if matches!(message.message, api::WM_KEYDOWN | api::WM_LBUTTONDOWN) {
                     used = Instant::now();
@@ -182,7 +183,7 @@ impl Frame {
     }
 }
 
-impl Drop for Frame {
+impl Drop for WindowFrame {
     fn drop(&mut self) {
         // SAFETY: both are ours.
         unsafe {

@@ -2,15 +2,15 @@
 
 use std::io::{self, Read};
 
-use crate::site::Address;
+use crate::site::HostAddress;
 
-const LONGEST: usize = 16 * 1024;
+const MAX_HEAD_BYTES: usize = 16 * 1024;
 
 /// Reads the head of a request or response, and no byte of what follows it.
 pub(crate) fn first_line(mut stream: impl Read) -> io::Result<String> {
     let mut head = Vec::new();
     while !head.ends_with(b"\r\n\r\n") {
-        if head.len() == LONGEST {
+        if head.len() == MAX_HEAD_BYTES {
             return Err(io::Error::other("the HTTP head is too long"));
         }
         let mut byte = [0];
@@ -20,8 +20,8 @@ pub(crate) fn first_line(mut stream: impl Read) -> io::Result<String> {
     Ok(String::from_utf8_lossy(&head).lines().next().unwrap_or_default().to_owned())
 }
 
-pub(crate) fn target(request: &str) -> Option<Address> {
-    Address::parse(request.strip_prefix("CONNECT ")?.split(' ').next()?, 443)
+pub(crate) fn target(request: &str) -> Option<HostAddress> {
+    HostAddress::parse(request.strip_prefix("CONNECT ")?.split(' ').next()?, 443)
 }
 
 pub(crate) fn is_connected(status: &str) -> bool {

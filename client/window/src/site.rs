@@ -7,12 +7,12 @@ use serde_json::Value;
 
 /// A host and a port. The host is in lower case, and an IPv6 address has its brackets.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Address {
+pub(crate) struct HostAddress {
     host: String,
     port: u16,
 }
 
-impl Address {
+impl HostAddress {
     /// Reads `host` or `host:port`. Anything unusual, such as a user name or an escape, is refused.
     pub(crate) fn parse(text: &str, default_port: u16) -> Option<Self> {
         let (host, port) = match text.rsplit_once(':') {
@@ -37,23 +37,23 @@ impl Address {
     }
 }
 
-impl fmt::Display for Address {
+impl fmt::Display for HostAddress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}:{}", self.host, self.port)
     }
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct Site {
+pub(crate) struct LinkedSite {
     pub(crate) url: String,
     /// The words of the link.
     pub(crate) text: String,
-    pub(crate) address: Address,
+    pub(crate) address: HostAddress,
     /// The client has applied the exemptions from the proxy already, and the window reaches no other host.
-    pub(crate) proxy: Option<Address>,
+    pub(crate) proxy: Option<HostAddress>,
 }
 
-impl Site {
+impl LinkedSite {
     pub(crate) fn ask() -> Result<Self, String> {
         let output = Command::new("passquorum-client").arg("link").stdin(Stdio::null()).output();
         let output = output.map_err(|error| format!("cannot run passquorum-client: {error}; install it"))?;
@@ -70,20 +70,20 @@ impl Site {
         let (Some(url), Some(text)) = (field("url"), field("text")) else {
             return Err("`passquorum-client link` printed no URL and text; run it to see why".to_owned());
         };
-        let address = Address::of_https(url).ok_or_else(|| {
+        let address = HostAddress::of_https(url).ok_or_else(|| {
             format!("{url:?} is not of the form https://host[:port]/path; correct the URL in the settings")
         })?;
         let proxy = field("proxy").map(|proxy| {
-            Address::parse(proxy.trim_start_matches("http://").trim_end_matches('/'), 80).ok_or_else(|| {
-                "the proxy is not of the form http://host:port; correct it in the settings".to_owned()
-            })
+            HostAddress::parse(proxy.trim_start_matches("http://").trim_end_matches('/'), 80).ok_or_else(
+                || "the proxy is not of the form http://host:port; correct it in the settings".to_owned(),
+            )
         });
         Ok(Self { url: url.to_owned(), text: text.to_owned(), address, proxy: proxy.transpose()? })
     }
 
     /// Whether `url` has the site's scheme, host and port.
     pub(crate) fn contains(&self, url: &str) -> bool {
-        Address::of_https(url).as_ref() == Some(&self.address)
+        HostAddress::of_https(url).as_ref() == Some(&self.address)
     }
 
     pub(crate) fn host(&self) -> &str {
@@ -94,9 +94,9 @@ impl Site {
 /// A part of a fuzz target: reads the bytes as a link and as a URL. An address must survive writing and reading.
 #[cfg(any(test, fuzzing))]
 pub(crate) fn fuzz(data: &[u8]) {
-    drop(Site::parse(data));
-    if let Some(address) = Address::of_https(&String::from_utf8_lossy(data)) {
-        assert_eq!(Address::parse(&address.to_string(), 0), Some(address));
+    drop(LinkedSite::parse(data));
+    if let Some(address) = HostAddress::of_https(&String::from_utf8_lossy(data)) {
+        assert_eq!(HostAddress::parse(&address.to_string(), 0), Some(address));
     }
 }
 
@@ -117,8 +117,8 @@ mod tests {
         replay::replay("client_settings", crate::head::fuzz, vec![("connect", connect.into())]);
     }
 
-    fn site(url: &str, proxy: Option<&str>) -> Result<Site, String> {
-        Site::parse(json!({"url": url, "text": "x", "proxy": proxy}).to_string().as_bytes())
+    fn site(url: &str, proxy: Option<&str>) -> Result<LinkedSite, String> {
+        LinkedSite::parse(json!({"url": url, "text": "x", "proxy": proxy}).to_string().as_bytes())
     }
 
     #[test]
@@ -155,7 +155,7 @@ mod tests {
         for url in ["http://pw.corp.example/", "file:///etc/passwd", "https:///", "https://a:99999/", ""] {
             assert!(site(url, None).is_err(), "{url}");
         }
-        assert!(Site::parse(b"\xff").is_err());
+        assert!(LinkedSite::parse(b"\xff").is_err());
         assert!(site("https://pw/", Some("socks5://proxy:1080")).is_err());
     }
 }

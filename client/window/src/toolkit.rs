@@ -8,8 +8,8 @@ mod gtk;
 mod object;
 pub(crate) mod webkit;
 
-pub(crate) use gtk::{Focus, Layout, ScreenArea, every, run, set_right_to_left, start};
-pub(crate) use object::Object;
+pub(crate) use gtk::{KeyboardFocus, ScreenArea, UiLayout, every, run, set_right_to_left, start};
+pub(crate) use object::ObjectRef;
 
 use std::ffi::{CStr, CString, c_char, c_int, c_void};
 

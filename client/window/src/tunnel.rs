@@ -8,12 +8,12 @@ use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream, ToSocketA
 use std::time::Duration;
 
 use crate::head;
-use crate::site::{Address, Site};
+use crate::site::{HostAddress, LinkedSite};
 
-const TIMEOUT: Duration = Duration::from_secs(10);
+const SETUP_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Serves until the process ends.
-pub(crate) fn start(site: Site) -> io::Result<SocketAddr> {
+pub(crate) fn start(site: LinkedSite) -> io::Result<SocketAddr> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
     let address = listener.local_addr()?;
     std::thread::Builder::new().spawn(move || {
@@ -27,7 +27,7 @@ pub(crate) fn start(site: Site) -> io::Result<SocketAddr> {
 }
 
 /// Refuses by closing the connection. WebKit would show an error status as if the site had sent it.
-fn serve(mut browser: &TcpStream, site: &Site) -> io::Result<()> {
+fn serve(mut browser: &TcpStream, site: &LinkedSite) -> io::Result<()> {
     if head::target(&first_line(browser)?).as_ref() != Some(&site.address) {
         return Ok(());
     }
@@ -50,7 +50,7 @@ fn serve(mut browser: &TcpStream, site: &Site) -> io::Result<()> {
     })
 }
 
-fn reach(site: &Site) -> io::Result<TcpStream> {
+fn reach(site: &LinkedSite) -> io::Result<TcpStream> {
     let Some(proxy) = &site.proxy else { return connect(&site.address) };
     let mut stream = connect(proxy)?;
     stream.write_all(format!("CONNECT {0} HTTP/1.1\r\nHost: {0}\r\n\r\n", site.address).as_bytes())?;
@@ -62,16 +62,16 @@ fn reach(site: &Site) -> io::Result<TcpStream> {
     }
 }
 
-fn connect(address: &Address) -> io::Result<TcpStream> {
+fn connect(address: &HostAddress) -> io::Result<TcpStream> {
     let mut result = Err(io::Error::other("the name has no address"));
     for candidate in address.to_string().to_socket_addrs()? {
-        result = result.or_else(|_| TcpStream::connect_timeout(&candidate, TIMEOUT));
+        result = result.or_else(|_| TcpStream::connect_timeout(&candidate, SETUP_TIMEOUT));
     }
     result
 }
 
 fn first_line(stream: &TcpStream) -> io::Result<String> {
-    stream.set_read_timeout(Some(TIMEOUT))?;
+    stream.set_read_timeout(Some(SETUP_TIMEOUT))?;
     let line = head::first_line(stream)?;
     stream.set_read_timeout(None)?;
     Ok(line)

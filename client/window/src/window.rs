@@ -8,23 +8,23 @@ use std::rc::Rc;
 use std::time::{Duration, Instant};
 
 use crate::locale;
-use crate::site::Site;
-use crate::toolkit::{self, Focus, Layout, Object, ScreenArea, webkit};
+use crate::site::LinkedSite;
+use crate::toolkit::{self, KeyboardFocus, ObjectRef, ScreenArea, UiLayout, webkit};
 use crate::{log, tunnel};
-use passquorum_client::language::Language;
+use passquorum_client::language::UserLanguage;
 use passquorum_client::texts::Text;
 
 /// What is below the title bar.
 #[derive(Clone)]
-struct Pages {
-    stack: Object,
-    heading: Object,
-    advice: Object,
-    retry: Object,
+struct PageStack {
+    stack: ObjectRef,
+    heading: ObjectRef,
+    advice: ObjectRef,
+    retry: ObjectRef,
     is_connecting: Rc<Cell<bool>>,
 }
 
-impl Pages {
+impl PageStack {
     fn show(&self, name: &str) {
         self.is_connecting.set(name == "connecting");
         self.stack.set_text(c"visible-child-name", name);
@@ -39,16 +39,16 @@ impl Pages {
 }
 
 pub(crate) fn show(idle: Duration) -> Result<(), String> {
-    let site = Site::ask()?;
+    let site = LinkedSite::ask()?;
     let tag = locale::language();
-    let language = Language::of(&tag);
+    let language = UserLanguage::of(&tag);
     let tunnel =
         tunnel::start(site.clone()).map_err(|error| format!("cannot listen on loopback: {error}"))?;
 
     toolkit::start(include_str!("style.css"))?;
     toolkit::set_right_to_left(language.is_right_to_left());
     let context = webkit::context(tunnel, &tag, can_sandbox()).ok_or("WebKit did not start")?;
-    let layout = Layout::build(include_str!("window.ui"), &[(c"context", &context)])?;
+    let layout = UiLayout::build(include_str!("window.ui"), &[(c"context", &context)])?;
     for (name, text) in [
         ("title", site.text.as_str()),
         ("host", site.host()),
@@ -61,7 +61,7 @@ pub(crate) fn show(idle: Duration) -> Result<(), String> {
     }
     let frame = layout.get("frame")?;
     let view = layout.get("view")?;
-    let pages = Pages {
+    let pages = PageStack {
         stack: layout.get("pages")?,
         heading: layout.get("heading")?,
         advice: layout.get("advice")?,
@@ -105,17 +105,17 @@ fn can_sandbox() -> bool {
 }
 
 /// Takes the keyboard and keeps it. A greeter takes it back when a list closes, and the next password would go there.
-fn hold_keyboard(frame: &Object) {
+fn hold_keyboard(frame: &ObjectRef) {
     frame.on(c"map-event", |event| {
-        event.object(0).inspect(Object::take_keyboard);
-        let own = Focus::current();
+        event.object(0).inspect(ObjectRef::take_keyboard);
+        let own = KeyboardFocus::current();
         toolkit::every(Duration::from_millis(25), move || own.restore());
         false
     });
 }
 
 /// Closes the window after `idle` without input, so that the next person does not find a task half done.
-fn watch_input(frame: &Object, view: &Object, idle: Duration) {
+fn watch_input(frame: &ObjectRef, view: &ObjectRef, idle: Duration) {
     let last = Rc::new(Cell::new(Instant::now()));
     for (widget, signal) in
         [(frame, c"key-press-event"), (view, c"button-press-event"), (view, c"scroll-event")]
@@ -134,7 +134,7 @@ fn watch_input(frame: &Object, view: &Object, idle: Duration) {
     });
 }
 
-fn follow_loading(view: &Object, pages: &Pages, language: &Language) {
+fn follow_loading(view: &ObjectRef, pages: &PageStack, language: &UserLanguage) {
     let unreachable = [Text::Unreachable, Text::UnreachableAdvice].map(|text| text.of(language));
     let untrusted = [Text::Untrusted, Text::UntrustedAdvice].map(|text| text.of(language));
     let shown = pages.clone();
@@ -156,7 +156,9 @@ fn follow_loading(view: &Object, pages: &Pages, language: &Language) {
     let shown = pages.clone();
     view.on(c"load-failed", move |event| {
         // A load that a guard or the next click has stopped leaves the page as it is.
-        if let Some((_, message)) = event.error(3).filter(|(code, _)| !webkit::STOPPED.contains(code)) {
+        if let Some((_, message)) =
+            event.error(3).filter(|(code, _)| !webkit::LOAD_ABORTED_CODES.contains(code))
+        {
             log(&format!("cannot load the site: {message}"));
             shown.report(unreachable);
         }

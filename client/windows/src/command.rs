@@ -1,8 +1,8 @@
 //! The command line.
 
 mod directory;
-mod machine;
 mod offline;
+mod platform;
 mod remind;
 mod selftest;
 mod setup;
@@ -39,12 +39,12 @@ pub(crate) fn run() -> ExitCode {
 fn carry_out(arguments: &[&str]) -> io::Result<ExitCode> {
     let argument = arguments.get(1).copied();
     match *arguments {
-        [logon_screen::OPTION, owner, ref command @ ..] => {
+        [logon_screen::WINDOW_OPTION, owner, ref command @ ..] => {
             logon_screen::set_owner(owner);
             logon_screen::keep_awake()?;
             return carry_out(command);
         }
-        [site::CONFINED, language, url, proxy, owner] => {
+        [site::CONFINED_COMMAND, language, url, proxy, owner] => {
             logon_screen::set_owner(owner);
             return Ok(site::browse(language, url, proxy));
         }

@@ -3,21 +3,23 @@
 //! It lists the groups and the users once each, and follows nested groups itself. A search for nested members would
 //! miss primary groups, and takes minutes on a large Samba domain.
 
-use crate::directory::{Depth, Directory, DirectoryError, Entry, Kind, Search};
-use crate::problem::Problem;
-use passquorum_local::file::Account;
-use passquorum_rules::controller::published::Policy;
-use passquorum_rules::facts::Attribute;
+use crate::directory::{
+    AgentDirectory, AgentDirectoryError, AgentEntry, AgentSearch, AgentSearchScope, ObjectFilter,
+};
+use crate::error::AgentError;
+use passquorum_local::file::AccountRecord;
+use passquorum_rules::context::AttributeName;
+use passquorum_rules::controller::published::PublishedPolicy;
 use passquorum_rules::rule::attributes;
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-pub(crate) struct Listing {
-    pub(crate) accounts: Vec<(String, Account)>,
-    pub(crate) problems: Vec<Problem>,
+pub(crate) struct AccountListing {
+    pub(crate) accounts: Vec<(String, AccountRecord)>,
+    pub(crate) problems: Vec<AgentError>,
 }
 
 /// A group or an OU that a scope names. All distinguished names are in lower case.
-enum Named {
+enum ScopeTarget {
     Ou(String),
     /// The group and all groups in it: their names, and their relative ids.
     Group {
@@ -26,8 +28,8 @@ enum Named {
     },
 }
 
-impl Named {
-    fn includes(&self, user: &Entry) -> bool {
+impl ScopeTarget {
+    fn includes(&self, user: &AgentEntry) -> bool {
         match self {
             Self::Ou(ou) => is_below(&user.dn.to_lowercase(), ou),
             Self::Group { names, ids } => {
@@ -46,17 +48,21 @@ fn is_below(dn: &str, ou: &str) -> bool {
 
 /// The groups of the domain.
 #[derive(Default)]
-struct Groups {
+struct GroupGraph {
     /// The groups that are direct members of each group.
     inner: HashMap<String, Vec<String>>,
     ids: HashMap<String, u32>,
 }
 
-impl Groups {
-    fn read(directory: &mut dyn Directory, base: &str) -> Result<Self, DirectoryError> {
+impl GroupGraph {
+    fn read(directory: &mut dyn AgentDirectory, base: &str) -> Result<Self, AgentDirectoryError> {
         let mut groups = Self::default();
-        let search =
-            Search { base, depth: Depth::Subtree, kind: Kind::Group, attributes: &["memberOf", "objectSid"] };
+        let search = AgentSearch {
+            base,
+            depth: AgentSearchScope::Subtree,
+            kind: ObjectFilter::Group,
+            attributes: &["memberOf", "objectSid"],
+        };
         directory.search(search, &mut |group| {
             let name = group.dn.to_lowercase();
             for outer in group.texts("memberOf") {
@@ -69,7 +75,7 @@ impl Groups {
         Ok(groups)
     }
 
-    fn with_nested(&self, group: String) -> Named {
+    fn with_nested(&self, group: String) -> ScopeTarget {
         let mut names = HashSet::new();
         let mut open = vec![group];
         while let Some(group) = open.pop() {
@@ -79,27 +85,29 @@ impl Groups {
             }
         }
         let ids = names.iter().filter_map(|name| self.ids.get(name)).map(u32::to_string).collect();
-        Named::Group { names, ids }
+        ScopeTarget::Group { names, ids }
     }
 }
 
 pub(crate) fn list(
-    directory: &mut dyn Directory,
+    directory: &mut dyn AgentDirectory,
     domain: &str,
-    policies: &[Policy],
-) -> Result<Listing, DirectoryError> {
+    policies: &[PublishedPolicy],
+) -> Result<AccountListing, AgentDirectoryError> {
     let names_groups = policies.iter().any(|policy| policy.scope.groups().next().is_some());
-    let groups = if names_groups { Groups::read(directory, domain)? } else { Groups::default() };
+    let groups = if names_groups { GroupGraph::read(directory, domain)? } else { GroupGraph::default() };
     let mut named = HashMap::new();
     let mut problems = Vec::new();
-    for Policy { name: policy, scope, .. } in policies {
-        let ous = scope.ous().map(|name| (name, Kind::Any));
-        for (name, kind) in ous.chain(scope.groups().map(|name| (name, Kind::Group))) {
+    for PublishedPolicy { name: policy, scope, .. } in policies {
+        let ous = scope.ous().map(|name| (name, ObjectFilter::Any));
+        for (name, kind) in ous.chain(scope.groups().map(|name| (name, ObjectFilter::Group))) {
             // The controller returns the name in its own spelling, which the names of its users share.
             match directory.read(name, kind, &["objectClass"])?.map(|entry| entry.dn.to_lowercase()) {
-                Some(dn) if kind == Kind::Group => drop(named.insert(name, groups.with_nested(dn))),
-                Some(dn) => drop(named.insert(name, Named::Ou(dn))),
-                None => problems.push(Problem::UnknownInScope { policy: policy.clone(), name: name.clone() }),
+                Some(dn) if kind == ObjectFilter::Group => drop(named.insert(name, groups.with_nested(dn))),
+                Some(dn) => drop(named.insert(name, ScopeTarget::Ou(dn))),
+                None => {
+                    problems.push(AgentError::UnknownInScope { policy: policy.clone(), name: name.clone() })
+                }
             }
         }
     }
@@ -107,14 +115,19 @@ pub(crate) fn list(
     let needed: Vec<_> = policies.iter().map(|policy| attributes(&policy.rules)).collect();
     let mut asked = BTreeSet::from(["sAMAccountName"]);
     asked.extend(["memberOf", "primaryGroupID"].into_iter().filter(|_| names_groups));
-    asked.extend(needed.iter().flatten().map(Attribute::as_str));
+    asked.extend(needed.iter().flatten().map(AttributeName::as_str));
     let asked: Vec<_> = asked.into_iter().collect();
     let mut accounts = Vec::new();
-    let search = Search { base: domain, depth: Depth::Subtree, kind: Kind::User, attributes: &asked };
+    let search = AgentSearch {
+        base: domain,
+        depth: AgentSearchScope::Subtree,
+        kind: ObjectFilter::User,
+        attributes: &asked,
+    };
     directory.search(search, &mut |user| {
         let Some(name) = user.text("sAMAccountName") else { return };
         let mut account =
-            Account::of(policies, |name| named.get(name).is_some_and(|named| named.includes(&user)));
+            AccountRecord::of(policies, |name| named.get(name).is_some_and(|named| named.includes(&user)));
         let chosen = [account.choice.enforced, account.choice.shadow].into_iter().flatten();
         for attribute in chosen.filter_map(|place| needed.get(place)).flatten() {
             let values: Vec<_> = user.texts(attribute.as_str()).map(str::to_owned).collect();
@@ -124,7 +137,7 @@ pub(crate) fn list(
         }
         accounts.push((name.to_owned(), account));
     })?;
-    Ok(Listing { accounts, problems })
+    Ok(AccountListing { accounts, problems })
 }
 
 #[cfg(test)]

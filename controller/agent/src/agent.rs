@@ -1,29 +1,29 @@
 //! One round of the agent. A step that fails becomes a problem in the report, and leaves the installed rules in force.
 
 use crate::accounts;
-use crate::breaches::Breaches;
-use crate::config::Config;
-use crate::directory::{Depth, Directory, DirectoryError, Kind, Search};
-use crate::document::{Document, Documents};
-use crate::problem::Problem;
-use passquorum_local::event::Event;
+use crate::breaches::BreachListInstaller;
+use crate::config::AgentConfig;
+use crate::directory::{AgentDirectory, AgentDirectoryError, AgentSearch, AgentSearchScope, ObjectFilter};
+use crate::document::{DocumentTracker, VerifiedDocument};
+use crate::error::AgentError;
+use passquorum_local::event::ControllerEvent;
 use passquorum_local::file::{LocalRules, encode};
-use passquorum_local::folder::{Folder, Item};
-use passquorum_rules::controller::published::{Published, Version};
+use passquorum_local::folder::{LocalFile, LocalFolder};
+use passquorum_rules::controller::published::{PublishedRules, RulesVersion};
 use passquorum_rules::controller::report::{self, AgentReport};
 use std::time::{Duration, Instant, SystemTime};
 
 /// After listing the users, the agent pauses this many times as long. So a small domain is followed at once, and a
 /// large one spends little of its time on the agent.
 const PAUSE_FACTOR: u32 = 15;
-const LONGEST_PAUSE: Duration = Duration::from_mins(10);
+const MAX_PAUSE: Duration = Duration::from_mins(10);
 
 /// What the agent needs from the machine, beside the directory.
-pub(crate) trait Host {
+pub(crate) trait AgentHost {
     /// Whether the controller calls the filter, if the agent can see that.
-    fn filter_is_active(&mut self) -> Result<Option<bool>, Problem>;
+    fn filter_is_active(&mut self) -> Result<Option<bool>, AgentError>;
 
-    fn log(&mut self, event: Event) {
+    fn log(&mut self, event: ControllerEvent) {
         event.log();
     }
 
@@ -33,27 +33,27 @@ pub(crate) trait Host {
 }
 
 pub(crate) struct Agent<D, H> {
-    config: Config,
+    config: AgentConfig,
     directory: D,
     host: H,
-    documents: Documents,
-    breaches: Breaches,
-    listed: Option<Listed>,
+    documents: DocumentTracker,
+    breaches: BreachListInstaller,
+    listed: Option<ListingAttempt>,
     filter_is_active: Option<bool>,
-    problems: Vec<Problem>,
+    problems: Vec<AgentError>,
     /// The problems that are in the log already.
-    logged: Vec<Problem>,
+    logged: Vec<AgentError>,
     /// The report in the directory, and when it was written.
     reported: Option<(AgentReport, Instant)>,
 }
 
 /// The last attempt to list the users and write the local file.
-struct Listed {
-    version: Version,
+struct ListingAttempt {
+    version: RulesVersion,
     /// The directory's highest update sequence number before it.
     usn: String,
     not_before: Instant,
-    result: Result<Vec<Problem>, Problem>,
+    result: Result<Vec<AgentError>, AgentError>,
 }
 
 /// What a controller says about itself.
@@ -64,9 +64,12 @@ struct RootDse {
 }
 
 impl RootDse {
-    fn read(directory: &mut dyn Directory) -> Result<Self, DirectoryError> {
-        let root =
-            directory.read("", Kind::Any, &["defaultNamingContext", "highestCommittedUSN", "vendorName"])?;
+    fn read(directory: &mut dyn AgentDirectory) -> Result<Self, AgentDirectoryError> {
+        let root = directory.read(
+            "",
+            ObjectFilter::Any,
+            &["defaultNamingContext", "highestCommittedUSN", "vendorName"],
+        )?;
         let described = root.and_then(|root| {
             Some(Self {
                 domain: root.text("defaultNamingContext")?.to_owned(),
@@ -74,18 +77,18 @@ impl RootDse {
                 is_samba: root.text("vendorName").is_some_and(|vendor| vendor.contains("Samba")),
             })
         });
-        described.ok_or_else(|| DirectoryError("the server is no domain controller".into()))
+        described.ok_or_else(|| AgentDirectoryError("the server is no domain controller".into()))
     }
 }
 
-impl<D: Directory, H: Host> Agent<D, H> {
-    pub(crate) fn new(config: Config, directory: D, host: H) -> Self {
+impl<D: AgentDirectory, H: AgentHost> Agent<D, H> {
+    pub(crate) fn new(config: AgentConfig, directory: D, host: H) -> Self {
         Self {
-            documents: Documents::resume(&config),
+            documents: DocumentTracker::resume(&config),
             config,
             directory,
             host,
-            breaches: Breaches::default(),
+            breaches: BreachListInstaller::default(),
             listed: None,
             filter_is_active: None,
             problems: Vec::new(),
@@ -114,9 +117,13 @@ impl<D: Directory, H: Host> Agent<D, H> {
             );
         }
         problems.extend(documents.refresh(directory, config).err());
-        let Some(Document { bytes, published }) = &documents.held else { return };
-        problems
-            .extend(folder.put(Item::Document, bytes).map_err(Problem::disk(folder, Item::Document)).err());
+        let Some(VerifiedDocument { bytes, published }) = &documents.held else { return };
+        problems.extend(
+            folder
+                .put(LocalFile::Document, bytes)
+                .map_err(AgentError::disk(folder, LocalFile::Document))
+                .err(),
+        );
         // The list comes first, so that a new rule does not fail for the lack of it.
         problems.extend(breaches.install(directory, config, &published.rules).err());
 
@@ -131,11 +138,11 @@ impl<D: Directory, H: Host> Agent<D, H> {
         if is_due {
             let result = install(directory, &root.domain, published, folder);
             if result.is_ok() && !was_installed {
-                host.log(Event::RulesInstalled(published.version.clone()));
+                host.log(ControllerEvent::RulesInstalled(published.version.clone()));
             }
             let end = host.now();
-            let not_before = end + ((end - start) * PAUSE_FACTOR).min(LONGEST_PAUSE);
-            *listed = Some(Listed {
+            let not_before = end + ((end - start) * PAUSE_FACTOR).min(MAX_PAUSE);
+            *listed = Some(ListingAttempt {
                 version: published.version.clone(),
                 usn: root.usn.clone(),
                 not_before,
@@ -148,7 +155,7 @@ impl<D: Directory, H: Host> Agent<D, H> {
                 problems.extend(found.into_iter().flatten().flatten());
                 // Only now: a new controller must not fail closed while its first rules are still being written.
                 let marked = folder.set_on_failure(published.rules.on_failure);
-                problems.extend(marked.map_err(Problem::disk(folder, Item::FailClosed)).err());
+                problems.extend(marked.map_err(AgentError::disk(folder, LocalFile::FailClosed)).err());
             }
         }
     }
@@ -164,30 +171,30 @@ impl<D: Directory, H: Host> Agent<D, H> {
             is_samba: cfg!(unix),
             version: LocalRules::load(folder).ok().map(|rules| rules.head.version),
             filter_is_active: self.filter_is_active,
-            problems: problems.iter().map(Problem::to_string).collect(),
+            problems: problems.iter().map(AgentError::to_string).collect(),
         };
         // One round early, so that the report is never older than promised.
         let now = self.host.now();
-        let lasts = report::EVERY.saturating_sub(self.config.interval);
+        let lasts = report::REPORT_INTERVAL.saturating_sub(self.config.interval);
         if self.reported.as_ref().is_none_or(|(last, at)| *last != report || now - *at >= lasts) {
             let written = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs();
             let fresh = AgentReport { written, ..report.clone() };
             match write_report(&mut self.directory, &fresh) {
                 Ok(()) => self.reported = Some((fresh, now)),
-                Err(_) if problems.iter().any(|problem| matches!(problem, Problem::Directory(_))) => {}
-                Err(error) => problems.push(Problem::Report(error)),
+                Err(_) if problems.iter().any(|problem| matches!(problem, AgentError::Directory(_))) => {}
+                Err(error) => problems.push(AgentError::Report(error)),
             }
         }
         report.written = self.reported.as_ref().map_or(0, |(last, _)| last.written);
-        report.problems = problems.iter().map(Problem::to_string).collect();
-        let kept = folder.put(Item::Report, json(&report).as_bytes());
-        problems.extend(kept.map_err(Problem::disk(folder, Item::Report)).err());
+        report.problems = problems.iter().map(AgentError::to_string).collect();
+        let kept = folder.put(LocalFile::Report, json(&report).as_bytes());
+        problems.extend(kept.map_err(AgentError::disk(folder, LocalFile::Report)).err());
 
         for problem in problems.iter().filter(|problem| !self.logged.contains(problem)) {
             self.host.log(problem.event());
         }
         if problems.is_empty() && !self.logged.is_empty() {
-            self.host.log(Event::ProblemsSolved);
+            self.host.log(ControllerEvent::ProblemsSolved);
         }
         self.logged = problems;
     }
@@ -195,39 +202,51 @@ impl<D: Directory, H: Host> Agent<D, H> {
 
 /// Lists the users and writes the local file. Returns what is wrong with the scopes.
 fn install(
-    directory: &mut dyn Directory,
+    directory: &mut dyn AgentDirectory,
     domain: &str,
-    published: &Published,
-    folder: &Folder,
-) -> Result<Vec<Problem>, Problem> {
+    published: &PublishedRules,
+    folder: &LocalFolder,
+) -> Result<Vec<AgentError>, AgentError> {
     let listing = accounts::list(directory, domain, &published.rules.policies)?;
-    let written = encode(published, &listing.accounts).and_then(|bytes| folder.put(Item::Rules, &bytes));
-    written.map_err(Problem::disk(folder, Item::Rules))?;
+    let written = encode(published, &listing.accounts).and_then(|bytes| folder.put(LocalFile::Rules, &bytes));
+    written.map_err(AgentError::disk(folder, LocalFile::Rules))?;
     Ok(listing.problems)
 }
 
 /// The domain and the password settings objects for whose users Samba calls no check.
-fn without_complexity(directory: &mut dyn Directory, domain: &str) -> Result<Vec<Problem>, DirectoryError> {
-    const COMPLEX: u32 = 1;
-    const ENABLED: &str = "msDS-PasswordComplexityEnabled";
+fn without_complexity(
+    directory: &mut dyn AgentDirectory,
+    domain: &str,
+) -> Result<Vec<AgentError>, AgentDirectoryError> {
+    const DOMAIN_PASSWORD_COMPLEX: u32 = 1;
+    const COMPLEXITY_ATTRIBUTE: &str = "msDS-PasswordComplexityEnabled";
     let mut problems = Vec::new();
-    if directory.required(domain, "pwdProperties")?.parse().is_ok_and(|flags: u32| flags & COMPLEX == 0) {
-        problems.push(Problem::ComplexityOff(domain.into()));
+    if directory
+        .required(domain, "pwdProperties")?
+        .parse()
+        .is_ok_and(|flags: u32| flags & DOMAIN_PASSWORD_COMPLEX == 0)
+    {
+        problems.push(AgentError::ComplexityOff(domain.into()));
     }
     let base = &format!("CN=Password Settings Container,CN=System,{domain}");
-    let search = Search { base, depth: Depth::Subtree, kind: Kind::PasswordSettings, attributes: &[ENABLED] };
+    let search = AgentSearch {
+        base,
+        depth: AgentSearchScope::Subtree,
+        kind: ObjectFilter::PasswordSettings,
+        attributes: &[COMPLEXITY_ATTRIBUTE],
+    };
     directory.search(search, &mut |settings| {
-        if settings.text(ENABLED) == Some("FALSE") {
-            problems.push(Problem::ComplexityOff(settings.dn));
+        if settings.text(COMPLEXITY_ATTRIBUTE) == Some("FALSE") {
+            problems.push(AgentError::ComplexityOff(settings.dn));
         }
     })?;
     Ok(problems)
 }
 
-fn write_report(directory: &mut dyn Directory, report: &AgentReport) -> Result<(), DirectoryError> {
+fn write_report(directory: &mut dyn AgentDirectory, report: &AgentReport) -> Result<(), AgentDirectoryError> {
     let server = directory.required("", "serverName")?;
     let computer = directory.required(&server, "serverReference")?;
-    directory.write(&format!("{},{computer}", report::RDN), report::ATTRIBUTE, &json(report))
+    directory.write(&format!("{},{computer}", report::REPORT_RDN), report::REPORT_ATTRIBUTE, &json(report))
 }
 
 fn json(report: &AgentReport) -> String {

@@ -1,11 +1,11 @@
 //! Installs the list of breached passwords that the signed rules name. Until it is there, the former list stays.
 
-use crate::config::Config;
-use crate::directory::Directory;
-use crate::problem::Problem;
+use crate::config::AgentConfig;
+use crate::directory::AgentDirectory;
+use crate::error::AgentError;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use passquorum_local::folder::{Folder, Item, Stamp};
+use passquorum_local::folder::{FileStamp, LocalFile, LocalFolder};
 use passquorum_rules::controller::published::{BreachListId, RuleSet, breaches_container};
 use passquorum_rules::rule::Rule;
 use std::fs::File;
@@ -14,11 +14,11 @@ use std::path::Path;
 
 /// Remembers the hash of a file, which may have gigabytes, until the file changes.
 #[derive(Default)]
-struct Hashed(Option<(Stamp, BreachListId)>);
+struct FileHashCache(Option<(FileStamp, BreachListId)>);
 
-impl Hashed {
+impl FileHashCache {
     fn is(&mut self, path: &Path, wanted: &BreachListId) -> io::Result<bool> {
-        let stamp = Stamp::of(path)?;
+        let stamp = FileStamp::of(path)?;
         if stamp.bytes != wanted.bytes {
             return Ok(false);
         }
@@ -30,49 +30,50 @@ impl Hashed {
 }
 
 #[derive(Default)]
-pub(crate) struct Breaches {
-    installed: Hashed,
-    source: Hashed,
+pub(crate) struct BreachListInstaller {
+    installed: FileHashCache,
+    source: FileHashCache,
     /// The revision of the object in the directory that did not hold this list.
     mismatch: Option<(Option<String>, BreachListId)>,
 }
 
-impl Breaches {
+impl BreachListInstaller {
     pub(crate) fn install(
         &mut self,
-        directory: &mut dyn Directory,
-        config: &Config,
+        directory: &mut dyn AgentDirectory,
+        config: &AgentConfig,
         rules: &RuleSet,
-    ) -> Result<(), Problem> {
+    ) -> Result<(), AgentError> {
         let folder = &config.folder;
         let Some(wanted) = &rules.breaches else {
             let mut all = rules.policies.iter().flat_map(|policy| &policy.rules);
             if all.any(|rule| matches!(rule, Rule::Breached(_))) {
-                return Err(Problem::NoBreachList);
+                return Err(AgentError::NoBreachList);
             }
-            return folder.remove(Item::Breaches).map_err(Problem::disk(folder, Item::Breaches));
+            return folder.remove(LocalFile::Breaches).map_err(AgentError::disk(folder, LocalFile::Breaches));
         };
-        if self.installed.is(&folder.path(Item::Breaches), wanted).unwrap_or(false) {
+        if self.installed.is(&folder.path(LocalFile::Breaches), wanted).unwrap_or(false) {
             return Ok(());
         }
         if wanted.is_in_directory() {
             self.download(directory, config, wanted)?;
         } else {
-            let source = config.breach_source.as_ref().ok_or(Problem::NoBreachSource)?;
+            let source = config.breach_source.as_ref().ok_or(AgentError::NoBreachSource)?;
             self.copy(source, folder, wanted)
-                .map_err(|error| Problem::BreachSource(source.clone(), error.to_string()))?;
+                .map_err(|error| AgentError::BreachSource(source.clone(), error.to_string()))?;
         }
-        self.installed =
-            Hashed(Stamp::of(&folder.path(Item::Breaches)).ok().map(|stamp| (stamp, wanted.clone())));
+        self.installed = FileHashCache(
+            FileStamp::of(&folder.path(LocalFile::Breaches)).ok().map(|stamp| (stamp, wanted.clone())),
+        );
         Ok(())
     }
 
     fn download(
         &mut self,
-        directory: &mut dyn Directory,
-        config: &Config,
+        directory: &mut dyn AgentDirectory,
+        config: &AgentConfig,
         wanted: &BreachListId,
-    ) -> Result<(), Problem> {
+    ) -> Result<(), AgentError> {
         let dn = breaches_container(&config.container);
         let attempt = Some((directory.revision(&dn)?, wanted.clone()));
         if self.mismatch != attempt {
@@ -82,35 +83,36 @@ impl Breaches {
             {
                 return config
                     .folder
-                    .put(Item::Breaches, &list)
-                    .map_err(Problem::disk(&config.folder, Item::Breaches));
+                    .put(LocalFile::Breaches, &list)
+                    .map_err(AgentError::disk(&config.folder, LocalFile::Breaches));
             }
             self.mismatch = attempt;
         }
-        Err(Problem::BreachesInDirectory)
+        Err(AgentError::BreachesInDirectory)
     }
 
-    fn copy(&mut self, source: &Path, folder: &Folder, wanted: &BreachListId) -> io::Result<()> {
+    fn copy(&mut self, source: &Path, folder: &LocalFolder, wanted: &BreachListId) -> io::Result<()> {
         let another = || io::Error::other(format!("its SHA-256 is not {}", wanted.sha256));
         if !self.source.is(source, wanted)? {
             return Err(another());
         }
         // The source may have changed since it was hashed, so the bytes that count are those that are copied.
-        folder.replace(Item::Breaches, |copy| {
-            let copied = BreachListId::of(Tee(io::Read::take(File::open(source)?, wanted.bytes), copy))?;
+        folder.replace(LocalFile::Breaches, |copy| {
+            let copied =
+                BreachListId::of(TeeReader(io::Read::take(File::open(source)?, wanted.bytes), copy))?;
             if copied == *wanted {
                 return Ok(());
             }
-            self.source = Hashed::default();
+            self.source = FileHashCache::default();
             Err(another())
         })
     }
 }
 
 /// Writes all that is read through it.
-struct Tee<R, W>(R, W);
+struct TeeReader<R, W>(R, W);
 
-impl<R: io::Read, W: io::Write> io::Read for Tee<R, W> {
+impl<R: io::Read, W: io::Write> io::Read for TeeReader<R, W> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let count = self.0.read(buffer)?;
         self.1.write_all(buffer.split_at(count).0)?;

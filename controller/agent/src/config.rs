@@ -2,19 +2,19 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use passquorum_local::folder::Folder;
+use passquorum_local::folder::LocalFolder;
 use serde::Deserialize;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 #[derive(Debug, Clone)]
-pub(crate) struct Config {
+pub(crate) struct AgentConfig {
     pub(crate) realm: String,
     /// A point of P-256, uncompressed.
     pub(crate) realm_key: Vec<u8>,
     pub(crate) container: String,
-    pub(crate) folder: Folder,
+    pub(crate) folder: LocalFolder,
     pub(crate) breach_source: Option<PathBuf>,
     pub(crate) socket: Option<String>,
     pub(crate) interval: Duration,
@@ -22,7 +22,7 @@ pub(crate) struct Config {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Written {
+struct RawAgentConfig {
     realm: String,
     realm_key: String,
     container: String,
@@ -33,50 +33,51 @@ struct Written {
 }
 
 #[derive(Debug, thiserror::Error)]
-enum Invalid {
+enum AgentConfigError {
     #[error("{0}; `passquorum passwords agent-settings` prints this file")]
     Unreadable(#[from] io::Error),
     #[error(transparent)]
-    NotText(#[from] passquorum_text::NotText),
+    NotText(#[from] passquorum_text::DecodeTextError),
     #[error(transparent)]
     Syntax(#[from] toml::de::Error),
     #[error("`{0}` is not {1}; copy it from the output of `passquorum passwords agent-settings`")]
-    Miscopied(&'static str, &'static str),
+    InvalidValue(&'static str, &'static str),
     #[error("`interval` must be from 1 to 3600 seconds")]
     Interval,
     #[error("`folder` cannot be changed on Windows, since the filter reads no settings; remove it")]
     Folder,
 }
 
-impl Config {
+impl AgentConfig {
     pub(crate) fn read(path: &Path) -> io::Result<Self> {
-        let config = std::fs::read(path).map_err(Invalid::from).and_then(|bytes| Self::parse(&bytes));
+        let config =
+            std::fs::read(path).map_err(AgentConfigError::from).and_then(|bytes| Self::parse(&bytes));
         config.map_err(|invalid| io::Error::other(format!("{}: {invalid}", path.display())))
     }
 
-    fn parse(bytes: &[u8]) -> Result<Self, Invalid> {
-        let Written { realm, realm_key, container, folder, breach_source, socket, interval } =
+    fn parse(bytes: &[u8]) -> Result<Self, AgentConfigError> {
+        let RawAgentConfig { realm, realm_key, container, folder, breach_source, socket, interval } =
             toml::from_str(&passquorum_text::decode(bytes)?.text)?;
         let is_uuid = realm.split('-').map(str::len).eq([8, 4, 4, 4, 12])
             && realm.bytes().all(|byte| byte == b'-' || byte.is_ascii_hexdigit());
         if !is_uuid {
-            return Err(Invalid::Miscopied("realm", "a UUID"));
+            return Err(AgentConfigError::InvalidValue("realm", "a UUID"));
         }
         let realm_key =
             STANDARD.decode(realm_key).ok().filter(|key| key.len() == 65 && key.starts_with(&[4]));
-        let realm_key =
-            realm_key.ok_or(Invalid::Miscopied("realm_key", "a public key of P-256 in base64"))?;
+        let realm_key = realm_key
+            .ok_or(AgentConfigError::InvalidValue("realm_key", "a public key of P-256 in base64"))?;
         if !container.contains('=') {
-            return Err(Invalid::Miscopied("container", "a distinguished name"));
+            return Err(AgentConfigError::InvalidValue("container", "a distinguished name"));
         }
         let interval = interval.unwrap_or(5);
         if !(1..=3600).contains(&interval) {
-            return Err(Invalid::Interval);
+            return Err(AgentConfigError::Interval);
         }
         if cfg!(windows) && folder.is_some() {
-            return Err(Invalid::Folder);
+            return Err(AgentConfigError::Folder);
         }
-        let folder = folder.map(Folder::at).unwrap_or_default();
+        let folder = folder.map(LocalFolder::at).unwrap_or_default();
         let interval = Duration::from_secs(interval);
         Ok(Self { realm, realm_key, container, folder, breach_source, socket, interval })
     }
@@ -96,7 +97,7 @@ mod tests {
     #[test]
     fn a_file_that_powershell_wrote_is_read() {
         let bytes: Vec<_> = format!("\u{feff}{}", text()).encode_utf16().flat_map(u16::to_le_bytes).collect();
-        let config = Config::parse(&bytes).unwrap();
+        let config = AgentConfig::parse(&bytes).unwrap();
         assert_eq!((config.container.as_str(), config.interval.as_secs()), ("CN=Ä", 5));
     }
 
@@ -109,7 +110,7 @@ mod tests {
             (text().replacen("BAQE", "", 1), "`realm_key`"),
             (text().replace("CN=", ""), "`container`"),
         ] {
-            let error = Config::parse(text.as_bytes()).unwrap_err().to_string();
+            let error = AgentConfig::parse(text.as_bytes()).unwrap_err().to_string();
             assert!(error.contains(named), "{error}");
         }
     }

@@ -10,7 +10,7 @@ mod breaches;
 mod config;
 mod directory;
 mod document;
-mod problem;
+mod error;
 mod process;
 #[cfg(unix)]
 mod samba;
@@ -23,7 +23,7 @@ use samba as platform;
 #[cfg(windows)]
 use windows as platform;
 
-use config::Config;
+use config::AgentConfig;
 use std::io::{self, Write as _};
 use std::path::Path;
 use std::process::ExitCode;
@@ -46,11 +46,11 @@ fn main() -> ExitCode {
     };
     let result = match command {
         Some("run") => platform::serve(path, process::run).map(|()| true),
-        Some("once") => Config::read(path).and_then(|config| {
+        Some("once") => AgentConfig::read(path).and_then(|config| {
             process::once(&config)?;
             status::print(&config.folder)
         }),
-        Some("status") => Config::read(path).and_then(|config| {
+        Some("status") => AgentConfig::read(path).and_then(|config| {
             let runs = status::print_heartbeat(&config.folder)?;
             Ok(status::print(&config.folder)? && runs)
         }),

@@ -1,46 +1,47 @@
 //! The life of the agent's process: its lock, its heartbeat and its rounds.
 
 use crate::agent::Agent;
-use crate::config::Config;
+use crate::config::AgentConfig;
 #[cfg(unix)]
 use crate::samba::{SambaHost as PlatformHost, SambaLdap as PlatformLdap};
 #[cfg(windows)]
 use crate::windows::{WindowsHost as PlatformHost, WindowsLdap as PlatformLdap};
-use passquorum_local::event::Event;
-use passquorum_local::folder::{Folder, Item};
+use passquorum_local::event::ControllerEvent;
+use passquorum_local::folder::{LocalFile, LocalFolder};
 use std::fs::{File, TryLockError};
 use std::io;
 use std::path::Path;
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError};
 use std::time::{Duration, SystemTime};
 
-const BETWEEN_HEARTBEATS: Duration = Duration::from_secs(5);
+const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Does rounds until `stop` receives a message.
 pub(crate) fn run(config: &Path, stop: &Receiver<()>) -> io::Result<()> {
-    let prepared = Config::read(config).and_then(|config| Ok((lock(&config.folder)?, config)));
-    let (_lock, config) = prepared.inspect_err(|error| Event::AgentFailed(error.to_string()).log())?;
+    let prepared = AgentConfig::read(config).and_then(|config| Ok((lock(&config.folder)?, config)));
+    let (_lock, config) =
+        prepared.inspect_err(|error| ControllerEvent::AgentFailed(error.to_string()).log())?;
     let mut agent = agent(&config);
     // A folder that cannot be written shows as a problem of the round.
     let beat = || drop(config.folder.beat(SystemTime::now()));
     beat();
-    Event::AgentStarted.log();
+    ControllerEvent::AgentStarted.log();
     std::thread::scope(|scope| {
         // The sender is dropped when the rounds end, also by a panic.
         let (_rounds_go_on, rounds_end) = mpsc::channel();
-        scope.spawn(move || repeat(BETWEEN_HEARTBEATS, &rounds_end, beat));
+        scope.spawn(move || repeat(HEARTBEAT_INTERVAL, &rounds_end, beat));
         repeat(config.interval, stop, || {
             agent.round();
             agent.report(true);
         });
     });
-    let removed = config.folder.remove(Item::Heartbeat);
+    let removed = config.folder.remove(LocalFile::Heartbeat);
     agent.report(false);
-    Event::AgentStopped.log();
+    ControllerEvent::AgentStopped.log();
     removed
 }
 
-pub(crate) fn once(config: &Config) -> io::Result<()> {
+pub(crate) fn once(config: &AgentConfig) -> io::Result<()> {
     let _lock = lock(&config.folder)?;
     let mut agent = agent(config);
     agent.round();
@@ -48,7 +49,7 @@ pub(crate) fn once(config: &Config) -> io::Result<()> {
     Ok(())
 }
 
-fn agent(config: &Config) -> Agent<PlatformLdap, PlatformHost> {
+fn agent(config: &AgentConfig) -> Agent<PlatformLdap, PlatformHost> {
     Agent::new(config.clone(), PlatformLdap::new(config), PlatformHost::new(config))
 }
 
@@ -60,10 +61,11 @@ fn repeat(pause: Duration, stop: &Receiver<()>, mut work: impl FnMut()) {
 }
 
 /// Two agents would write the same drafts.
-fn lock(folder: &Folder) -> io::Result<File> {
+fn lock(folder: &LocalFolder) -> io::Result<File> {
     let failed = |reason: String| io::Error::other(format!("{}: {reason}", folder.root().display()));
     let unwritable = |error| failed(format!("{error}; the agent must be able to write to this folder"));
-    let file = folder.create().and_then(|()| File::create(folder.path(Item::Lock))).map_err(unwritable)?;
+    let file =
+        folder.create().and_then(|()| File::create(folder.path(LocalFile::Lock))).map_err(unwritable)?;
     match file.try_lock() {
         Ok(()) => Ok(file),
         Err(TryLockError::WouldBlock) => Err(failed("another agent uses this folder; stop it first".into())),

@@ -1,10 +1,13 @@
 //! The agent on Samba. It reads the directory through the privileged socket, which only root can open and which needs
 //! no credentials.
 
-use crate::agent::Host;
-use crate::config::Config;
-use crate::directory::{Depth, Directory, DirectoryError, Entry, NOT_HERE, PAGE, Search, TIMEOUT};
-use crate::problem::Problem;
+use crate::agent::AgentHost;
+use crate::config::AgentConfig;
+use crate::directory::{
+    AgentDirectory, AgentDirectoryError, AgentEntry, AgentSearch, AgentSearchScope, LDAP_TIMEOUT,
+    NOT_FOUND_CODES, PAGE_SIZE,
+};
+use crate::error::AgentError;
 use ldap3::adapters::{Adapter, EntriesOnly, PagedResults};
 use ldap3::{LdapConn, LdapError, Mod, Scope, SearchEntry};
 use std::collections::HashSet;
@@ -15,10 +18,11 @@ use std::sync::mpsc::{self, Receiver};
 use std::time::{Duration, Instant};
 use tokio::signal::unix::{SignalKind, signal};
 
-const SOCKET: &str = "/var/lib/samba/private/ldap_priv/ldapi";
-const BETWEEN_LOOKS_AT_SMB_CONF: Duration = Duration::from_secs(20);
+const DEFAULT_SOCKET_PATH: &str = "/var/lib/samba/private/ldap_priv/ldapi";
+const SMB_CONF_POLL_INTERVAL: Duration = Duration::from_secs(20);
 
-pub(crate) const TO_ACTIVATE: &str = "add `check password script = /usr/bin/passquorum-check` to smb.conf";
+pub(crate) const ACTIVATION_HINT: &str =
+    "add `check password script = /usr/bin/passquorum-check` to smb.conf";
 
 pub(crate) fn default_config() -> PathBuf {
     "/etc/passquorum-controller/agent.toml".into()
@@ -43,14 +47,14 @@ pub(crate) struct SambaLdap {
 }
 
 impl SambaLdap {
-    pub(crate) fn new(config: &Config) -> Self {
-        Self { socket: config.socket.clone().unwrap_or_else(|| SOCKET.into()), connection: None }
+    pub(crate) fn new(config: &AgentConfig) -> Self {
+        Self { socket: config.socket.clone().unwrap_or_else(|| DEFAULT_SOCKET_PATH.into()), connection: None }
     }
 
     fn with_connection(
         &mut self,
         work: impl FnOnce(&mut LdapConn) -> Result<(), LdapError>,
-    ) -> Result<(), DirectoryError> {
+    ) -> Result<(), AgentDirectoryError> {
         let connect = || {
             let escaped: String = self.socket.bytes().map(|byte| format!("%{byte:02x}")).collect();
             LdapConn::new(&format!("ldapi://{escaped}"))
@@ -59,24 +63,29 @@ impl SambaLdap {
             work(&mut connection)?;
             Ok(connection)
         });
-        self.connection = Some(used.map_err(|error| DirectoryError(format!("{}: {error}", self.socket)))?);
+        self.connection =
+            Some(used.map_err(|error| AgentDirectoryError(format!("{}: {error}", self.socket)))?);
         Ok(())
     }
 }
 
-impl Directory for SambaLdap {
-    fn search(&mut self, search: Search<'_>, each: &mut dyn FnMut(Entry)) -> Result<(), DirectoryError> {
-        let Search { base, depth, kind, attributes } = search;
+impl AgentDirectory for SambaLdap {
+    fn search(
+        &mut self,
+        search: AgentSearch<'_>,
+        each: &mut dyn FnMut(AgentEntry),
+    ) -> Result<(), AgentDirectoryError> {
+        let AgentSearch { base, depth, kind, attributes } = search;
         self.with_connection(|connection| {
             let mut adapters: Vec<Box<dyn Adapter<'_, _, _>>> = vec![Box::new(EntriesOnly::new())];
             let scope = match depth {
-                Depth::Object => Scope::Base,
-                Depth::Subtree => {
-                    adapters.push(Box::new(PagedResults::new(PAGE.into())));
+                AgentSearchScope::Object => Scope::Base,
+                AgentSearchScope::Subtree => {
+                    adapters.push(Box::new(PagedResults::new(PAGE_SIZE.into())));
                     Scope::Subtree
                 }
             };
-            let mut entries = connection.with_timeout(TIMEOUT).streaming_search_with(
+            let mut entries = connection.with_timeout(LDAP_TIMEOUT).streaming_search_with(
                 adapters,
                 base,
                 scope,
@@ -87,21 +96,21 @@ impl Directory for SambaLdap {
                 let SearchEntry { dn, attrs, bin_attrs } = SearchEntry::construct(entry);
                 let texts =
                     attrs.into_iter().map(|(name, texts)| (name, texts.into_iter().map(Vec::from).collect()));
-                each(Entry::new(dn, texts.chain(bin_attrs)));
+                each(AgentEntry::new(dn, texts.chain(bin_attrs)));
             }
             let result = entries.result();
-            if NOT_HERE.contains(&result.rc) { Ok(()) } else { result.success().map(drop) }
+            if NOT_FOUND_CODES.contains(&result.rc) { Ok(()) } else { result.success().map(drop) }
         })
     }
 
-    fn write(&mut self, dn: &str, attribute: &str, value: &str) -> Result<(), DirectoryError> {
+    fn write(&mut self, dn: &str, attribute: &str, value: &str) -> Result<(), AgentDirectoryError> {
         self.with_connection(|connection| {
             let change = Mod::Replace(attribute, HashSet::from([value]));
-            let mut result = connection.with_timeout(TIMEOUT).modify(dn, vec![change])?;
-            if NOT_HERE.contains(&result.rc) {
+            let mut result = connection.with_timeout(LDAP_TIMEOUT).modify(dn, vec![change])?;
+            if NOT_FOUND_CODES.contains(&result.rc) {
                 let attributes =
                     vec![("objectClass", ["serviceConnectionPoint"].into()), (attribute, [value].into())];
-                result = connection.with_timeout(TIMEOUT).add(dn, attributes)?;
+                result = connection.with_timeout(LDAP_TIMEOUT).add(dn, attributes)?;
             }
             result.success().map(drop)
         })
@@ -116,23 +125,23 @@ pub(crate) struct SambaHost {
 }
 
 impl SambaHost {
-    pub(crate) fn new(config: &Config) -> Self {
-        let is_default = config.socket.as_ref().is_none_or(|socket| socket == SOCKET);
+    pub(crate) fn new(config: &AgentConfig) -> Self {
+        let is_default = config.socket.as_ref().is_none_or(|socket| socket == DEFAULT_SOCKET_PATH);
         Self { finds_smb_conf: is_default || std::env::var_os("SMB_CONF_PATH").is_some(), script: None }
     }
 }
 
-impl Host for SambaHost {
-    fn filter_is_active(&mut self) -> Result<Option<bool>, Problem> {
+impl AgentHost for SambaHost {
+    fn filter_is_active(&mut self) -> Result<Option<bool>, AgentError> {
         if self.finds_smb_conf
-            && self.script.as_ref().is_none_or(|(_, at)| at.elapsed() > BETWEEN_LOOKS_AT_SMB_CONF)
+            && self.script.as_ref().is_none_or(|(_, at)| at.elapsed() > SMB_CONF_POLL_INTERVAL)
         {
             self.script = Some((check_password_script(), Instant::now()));
         }
         let Some((Some(script), _)) = &self.script else { return Ok(None) };
         match script.split([' ', '"', '\'']).find(|word| word.ends_with("passquorum-check")) {
             Some(path) if path.starts_with('/') && !Path::new(path).exists() => {
-                Err(Problem::CheckMissing(path.into()))
+                Err(AgentError::CheckMissing(path.into()))
             }
             program => Ok(Some(program.is_some())),
         }

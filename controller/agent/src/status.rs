@@ -1,27 +1,27 @@
 //! Prints the state of the controller from its local folder. Each function returns whether all is well.
 
-use passquorum_local::file::{Head, LocalRules};
-use passquorum_local::folder::{Folder, Item};
-use passquorum_rules::controller::published::OnFailure;
+use passquorum_local::file::{LocalRules, RulesHeader};
+use passquorum_local::folder::{LocalFile, LocalFolder};
+use passquorum_rules::controller::published::FailureMode;
 use passquorum_rules::controller::report::AgentReport;
 use std::io::{self, Write as _};
 use std::time::SystemTime;
 
-pub(crate) fn print_heartbeat(folder: &Folder) -> io::Result<bool> {
+pub(crate) fn print_heartbeat(folder: &LocalFolder) -> io::Result<bool> {
     let runs = folder.agent_runs(SystemTime::now());
     writeln!(io::stdout(), "agent: {}", if runs { "runs" } else { "does not run; start its service" })?;
     Ok(runs)
 }
 
-pub(crate) fn last_report(folder: &Folder) -> Option<AgentReport> {
-    serde_json::from_slice(&std::fs::read(folder.path(Item::Report)).ok()?).ok()
+pub(crate) fn last_report(folder: &LocalFolder) -> Option<AgentReport> {
+    serde_json::from_slice(&std::fs::read(folder.path(LocalFile::Report)).ok()?).ok()
 }
 
-pub(crate) fn print(folder: &Folder) -> io::Result<bool> {
+pub(crate) fn print(folder: &LocalFolder) -> io::Result<bool> {
     let mut out = io::stdout().lock();
     let head = LocalRules::load(folder).map(|rules| rules.head);
     match &head {
-        Ok(Head { version, policies, .. }) => {
+        Ok(RulesHeader { version, policies, .. }) => {
             writeln!(out, "rules: version {version}")?;
             for policy in policies {
                 writeln!(
@@ -35,8 +35,8 @@ pub(crate) fn print(folder: &Folder) -> io::Result<bool> {
         Err(unusable) => writeln!(out, "rules: none, since {unusable}")?,
     }
     let failing = match folder.on_failure() {
-        OnFailure::Open => "open",
-        OnFailure::Closed => "closed",
+        FailureMode::Open => "open",
+        FailureMode::Closed => "closed",
     };
     writeln!(out, "without usable rules: fails {failing}")?;
 
@@ -46,7 +46,7 @@ pub(crate) fn print(folder: &Folder) -> io::Result<bool> {
     };
     match report.filter_is_active {
         Some(true) => writeln!(out, "filter: active")?,
-        Some(false) => writeln!(out, "filter: not active; {}", crate::platform::TO_ACTIVATE)?,
+        Some(false) => writeln!(out, "filter: not active; {}", crate::platform::ACTIVATION_HINT)?,
         None => writeln!(out, "filter: unknown")?,
     }
     for problem in &report.problems {

@@ -3,15 +3,15 @@
 #![cfg(test)]
 
 use passquorum_local::fixtures::install_corpus;
-use passquorum_local::folder::{Folder, Item};
-use passquorum_rules::controller::published::OnFailure;
-use passquorum_rules::corpus::{Case, Corpus, Group};
+use passquorum_local::folder::{LocalFile, LocalFolder};
+use passquorum_rules::controller::published::FailureMode;
+use passquorum_rules::corpus::{Corpus, CorpusCase, CorpusGroup};
 use std::io::Write as _;
 use std::os::unix::net::UnixDatagram;
 use std::process::{Command, Stdio};
 
 struct Controller {
-    folder: Folder,
+    folder: LocalFolder,
     syslog: UnixDatagram,
     _temporary: tempfile::TempDir,
 }
@@ -19,7 +19,7 @@ struct Controller {
 impl Controller {
     fn with_corpus() -> (Self, Corpus) {
         let temporary = tempfile::tempdir().unwrap();
-        let folder = Folder::at(temporary.path());
+        let folder = LocalFolder::at(temporary.path());
         let syslog = UnixDatagram::bind(folder.root().join("syslog")).unwrap();
         syslog.set_nonblocking(true).unwrap();
         let corpus = install_corpus(&folder).unwrap();
@@ -52,8 +52,8 @@ impl Controller {
 #[test]
 fn each_case_of_the_corpus_gets_its_verdict_and_a_refusal_names_its_rules() {
     let (controller, corpus) = Controller::with_corpus();
-    for Group { owner, cases, .. } in &corpus.groups {
-        for Case { password, breaks } in cases {
+    for CorpusGroup { owner, cases, .. } in &corpus.groups {
+        for CorpusCase { password, breaks } in cases {
             let account = &owner.account;
             assert_eq!(
                 controller.accepts(account, &owner.display_name, password),
@@ -81,10 +81,10 @@ fn the_complexity_of_the_domain_holds_without_a_policy_and_while_failing_open() 
     };
     assert_eq!(verdicts(), ([true, false, false], [true; 2]));
     controller.logged();
-    controller.folder.remove(Item::Rules).unwrap();
+    controller.folder.remove(LocalFile::Rules).unwrap();
     assert_eq!(verdicts(), ([true, false, false], [true; 2]));
     assert!(controller.logged()[0].contains("event 110: failing open"));
-    controller.folder.set_on_failure(OnFailure::Closed).unwrap();
+    controller.folder.set_on_failure(FailureMode::Closed).unwrap();
     assert_eq!(verdicts(), ([false; 3], [true; 2]));
     assert!(controller.logged()[0].contains("event 110: failing closed"));
 }

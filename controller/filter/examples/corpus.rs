@@ -5,21 +5,21 @@
 
 use passquorum_local::file::encode;
 use passquorum_local::fixtures::{install_corpus, policy, published};
-use passquorum_local::folder::Folder;
-use passquorum_rules::corpus::{Case, Group};
+use passquorum_local::folder::LocalFolder;
+use passquorum_rules::corpus::{CorpusCase, CorpusGroup};
 use passquorum_rules::rule::{ComplexityRule, LengthRule, Rule};
 use std::io::{self, Write as _};
 
 fn main() -> io::Result<()> {
     let folder =
-        Folder::at(std::env::args_os().nth(1).ok_or_else(|| io::Error::other("usage: corpus FOLDER"))?);
-    for Group { owner, cases, .. } in install_corpus(&folder)?.groups {
-        for Case { password, breaks } in cases {
+        LocalFolder::at(std::env::args_os().nth(1).ok_or_else(|| io::Error::other("usage: corpus FOLDER"))?);
+    for CorpusGroup { owner, cases, .. } in install_corpus(&folder)?.groups {
+        for CorpusCase { password, breaks } in cases {
             let verdict = if breaks.is_empty() { "accepts" } else { "refuses" };
             writeln!(io::stdout(), "{verdict}\t{}\t{}\t{password}", owner.account, owner.display_name)?;
         }
     }
     let plain =
-        vec![Rule::Length(LengthRule { min: 12, max: 64 }), Rule::Complexity(ComplexityRule::OF_DOMAIN)];
+        vec![Rule::Length(LengthRule { min: 12, max: 64 }), Rule::Complexity(ComplexityRule::DOMAIN_DEFAULT)];
     std::fs::write(folder.root().join("plain"), encode(&published(vec![policy("plain", &[], plain)]), &[])?)
 }

@@ -2,7 +2,7 @@
 
 #![expect(unsafe_code, reason = "LSASS finds the functions by name, and passes raw pointers")]
 
-use passquorum_local::verdict::Request;
+use passquorum_local::verdict::FilterRequest;
 use std::panic::catch_unwind;
 
 /// `UNICODE_STRING`: UTF-16 with its length in bytes, not ended by a zero.
@@ -45,7 +45,7 @@ unsafe extern "system" fn PasswordFilter(
         // SAFETY: as the caller promises.
         let [account, full_name, password] =
             [account, full_name, password].map(|text| unsafe { copied(text) });
-        crate::accepts(Request { account: &account, full_name: &full_name, password: &password })
+        crate::accepts(FilterRequest { account: &account, full_name: &full_name, password: &password })
     });
     crate::wipe_stack();
     // The verdict catches its own panics. After any other, the account may be krbtgt, which must pass.

@@ -7,10 +7,10 @@
 
 mod exports;
 
-use passquorum_local::event::Event;
-use passquorum_local::file::{LocalRules, Unusable};
-use passquorum_local::folder::{Folder, Item, Stamp};
-use passquorum_local::verdict::{Request, Verdict, judge};
+use passquorum_local::event::ControllerEvent;
+use passquorum_local::file::{LocalRules, RulesFileError};
+use passquorum_local::folder::{FileStamp, LocalFile, LocalFolder};
+use passquorum_local::verdict::{FilterRequest, FilterVerdict, judge};
 use std::alloc::System;
 use std::io::ErrorKind;
 use std::sync::mpsc::{self, SyncSender};
@@ -23,19 +23,19 @@ use zeroizing_alloc::ZeroAlloc;
 static ALLOCATOR: ZeroAlloc<System> = ZeroAlloc(System);
 
 /// More events than this are dropped while the event log is slow.
-const MOST_WAITING_EVENTS: usize = 1000;
+const MAX_QUEUED_EVENTS: usize = 1000;
 /// A look at the file costs far more than a verdict, so the passwords of a bulk import share one.
-const BETWEEN_LOOKS: Duration = Duration::from_millis(250);
+const FILE_CHECK_INTERVAL: Duration = Duration::from_millis(250);
 
-static FOLDER: LazyLock<Folder> = LazyLock::new(Folder::default);
-static EVENTS: OnceLock<SyncSender<Event>> = OnceLock::new();
+static LOCAL_FOLDER: LazyLock<LocalFolder> = LazyLock::new(LocalFolder::default);
+static EVENT_SENDER: OnceLock<SyncSender<ControllerEvent>> = OnceLock::new();
 /// Locked only to copy or to replace the pointer.
-static CACHE: Mutex<Option<Cached>> = Mutex::new(None);
+static RULES_CACHE: Mutex<Option<CachedRules>> = Mutex::new(None);
 
 #[derive(Clone)]
-struct Cached {
+struct CachedRules {
     rules: Arc<LocalRules>,
-    stamp: Stamp,
+    stamp: FileStamp,
     /// When the file was last seen with this stamp.
     confirmed: Instant,
 }
@@ -43,13 +43,13 @@ struct Cached {
 fn start() {
     // The message of a panic could quote the password.
     std::panic::set_hook(Box::new(|_| {}));
-    EVENTS.get_or_init(|| {
-        let (sender, events) = mpsc::sync_channel::<Event>(MOST_WAITING_EVENTS);
+    EVENT_SENDER.get_or_init(|| {
+        let (sender, events) = mpsc::sync_channel::<ControllerEvent>(MAX_QUEUED_EVENTS);
         // Without the thread the filter still judges passwords, and logs nothing.
         let _ = std::thread::Builder::new().spawn(move || events.iter().for_each(|event| event.log()));
         sender
     });
-    passquorum_windows::filter_mark::set();
+    passquorum_windows::filter_marker::set();
 }
 
 /// Overwrites the stack that [`accepts`] has used. A hash function leaves its input there.
@@ -59,36 +59,37 @@ fn wipe_stack() {
 }
 
 #[inline(never)]
-fn accepts(request: Request<'_>) -> bool {
+fn accepts(request: FilterRequest<'_>) -> bool {
     let load = || {
         #[cfg(feature = "planted-panic")]
         assert!(request.password != "planted-panic");
         rules()
     };
-    let mut log = |event| drop(EVENTS.get().map(|events| events.try_send(event)));
-    judge(request, &FOLDER, load, &mut log) != Verdict::Refused
+    let mut log = |event| drop(EVENT_SENDER.get().map(|events| events.try_send(event)));
+    judge(request, &LOCAL_FOLDER, load, &mut log) != FilterVerdict::Refused
 }
 
 /// The rules in the local file, which is read again only when it has changed.
-fn rules() -> Result<Arc<LocalRules>, Unusable> {
-    let cache = || CACHE.lock().unwrap_or_else(PoisonError::into_inner);
+fn rules() -> Result<Arc<LocalRules>, RulesFileError> {
+    let cache = || RULES_CACHE.lock().unwrap_or_else(PoisonError::into_inner);
     let former = cache().clone();
     let confirmed = Instant::now();
-    if let Some(former) = former.as_ref().filter(|former| confirmed - former.confirmed < BETWEEN_LOOKS) {
+    if let Some(former) = former.as_ref().filter(|former| confirmed - former.confirmed < FILE_CHECK_INTERVAL)
+    {
         return Ok(former.rules.clone());
     }
     let look = || {
-        let stamp = Stamp::of(&FOLDER.path(Item::Rules))?;
+        let stamp = FileStamp::of(&LOCAL_FOLDER.path(LocalFile::Rules))?;
         let rules = match &former {
             Some(former) if former.stamp == stamp => former.rules.clone(),
-            _ => Arc::new(LocalRules::load(&FOLDER)?),
+            _ => Arc::new(LocalRules::load(&LOCAL_FOLDER)?),
         };
-        *cache() = Some(Cached { rules: rules.clone(), stamp, confirmed });
+        *cache() = Some(CachedRules { rules: rules.clone(), stamp, confirmed });
         Ok(rules)
     };
     match (look(), former) {
         // Windows refuses to open a file for a moment while it is replaced, or while a virus scanner holds it.
-        (Err(Unusable::Unreadable(error)), Some(former)) if error.kind() != ErrorKind::NotFound => {
+        (Err(RulesFileError::Unreadable(error)), Some(former)) if error.kind() != ErrorKind::NotFound => {
             Ok(former.rules)
         }
         (present, _) => present,

@@ -1,32 +1,32 @@
 //! What the programs on a controller log. No event contains a password, and no number ever changes its meaning.
 
-use passquorum_rules::controller::published::{OnFailure, Version};
+use passquorum_rules::controller::published::{FailureMode, RulesVersion};
 use std::fmt;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Event {
-    Refused(Refusal),
+pub enum ControllerEvent {
+    Refused(FilterRefusal),
     /// A policy in shadow mode would have refused the password.
-    WouldRefuse(Refusal),
+    WouldRefuse(FilterRefusal),
     RulesUnusable {
         account: String,
         reason: String,
-        on_failure: OnFailure,
+        on_failure: FailureMode,
     },
     BreachesUnusable {
         account: String,
         reason: String,
-        on_failure: OnFailure,
+        on_failure: FailureMode,
     },
     Panic {
         account: String,
-        on_failure: OnFailure,
+        on_failure: FailureMode,
     },
     AgentStarted,
     AgentStopped,
     AgentFailed(String),
-    RulesInstalled(Version),
-    DocumentNotTaken(String),
+    RulesInstalled(RulesVersion),
+    DocumentRejected(String),
     Problem(String),
     ProblemsSolved,
     SetupFailed(String),
@@ -34,36 +34,36 @@ pub enum Event {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Refusal {
+pub struct FilterRefusal {
     pub account: String,
     pub policy: String,
     pub rules: Vec<&'static str>,
 }
 
-enum Level {
+enum EventLevel {
     Information,
     Warning,
     Error,
 }
 
-impl Event {
+impl ControllerEvent {
     /// The number stays below 1000, which the message file that the MSI package registers needs.
-    fn class(&self) -> (u16, Level) {
+    fn class(&self) -> (u16, EventLevel) {
         match self {
-            Self::Refused(_) => (100, Level::Information),
-            Self::WouldRefuse(_) => (101, Level::Information),
-            Self::RulesUnusable { .. } => (110, Level::Error),
-            Self::BreachesUnusable { .. } => (111, Level::Error),
-            Self::Panic { .. } => (112, Level::Error),
-            Self::AgentStarted => (200, Level::Information),
-            Self::AgentStopped => (201, Level::Information),
-            Self::AgentFailed(_) => (202, Level::Error),
-            Self::RulesInstalled(_) => (210, Level::Information),
-            Self::DocumentNotTaken(_) => (211, Level::Error),
-            Self::Problem(_) => (220, Level::Warning),
-            Self::ProblemsSolved => (221, Level::Information),
-            Self::SetupFailed(_) => (230, Level::Error),
-            Self::SetupWarning(_) => (231, Level::Warning),
+            Self::Refused(_) => (100, EventLevel::Information),
+            Self::WouldRefuse(_) => (101, EventLevel::Information),
+            Self::RulesUnusable { .. } => (110, EventLevel::Error),
+            Self::BreachesUnusable { .. } => (111, EventLevel::Error),
+            Self::Panic { .. } => (112, EventLevel::Error),
+            Self::AgentStarted => (200, EventLevel::Information),
+            Self::AgentStopped => (201, EventLevel::Information),
+            Self::AgentFailed(_) => (202, EventLevel::Error),
+            Self::RulesInstalled(_) => (210, EventLevel::Information),
+            Self::DocumentRejected(_) => (211, EventLevel::Error),
+            Self::Problem(_) => (220, EventLevel::Warning),
+            Self::ProblemsSolved => (221, EventLevel::Information),
+            Self::SetupFailed(_) => (230, EventLevel::Error),
+            Self::SetupWarning(_) => (231, EventLevel::Warning),
         }
     }
 
@@ -75,16 +75,19 @@ impl Event {
     /// Sends it to syslog, at the socket `PASSQUORUM_SYSLOG` if that is set. If syslog is busy, the event is lost.
     #[cfg(unix)]
     pub fn log(&self) {
-        const AUTHPRIV: u8 = 10 << 3;
+        const LOG_AUTHPRIV: u8 = 10 << 3;
         let (number, level) = self.class();
         let severity = match level {
-            Level::Information => 6,
-            Level::Warning => 4,
-            Level::Error => 3,
+            EventLevel::Information => 6,
+            EventLevel::Warning => 4,
+            EventLevel::Error => 3,
         };
         let text = self.to_string().replace(char::is_control, " ");
-        let line =
-            format!("<{}>passquorum[{}]: event {number}: {text}", AUTHPRIV | severity, std::process::id());
+        let line = format!(
+            "<{}>passquorum[{}]: event {number}: {text}",
+            LOG_AUTHPRIV | severity,
+            std::process::id()
+        );
         let path = std::env::var_os("PASSQUORUM_SYSLOG").unwrap_or_else(|| "/dev/log".into());
         let _ = std::os::unix::net::UnixDatagram::unbound().and_then(|socket| {
             socket.set_nonblocking(true)?;
@@ -95,44 +98,44 @@ impl Event {
     /// Writes it to the event log. This waits for the log's service, so the filter calls it on a thread of its own.
     #[cfg(windows)]
     pub fn log(&self) {
-        use passquorum_windows::event_log::{Kind, report};
+        use passquorum_windows::event_log::{EventLogType, report};
         let (number, level) = self.class();
         let kind = match level {
-            Level::Information => Kind::Information,
-            Level::Warning => Kind::Warning,
-            Level::Error => Kind::Error,
+            EventLevel::Information => EventLogType::Information,
+            EventLevel::Warning => EventLogType::Warning,
+            EventLevel::Error => EventLogType::Error,
         };
         report("passquorum", kind, number, &self.to_string());
     }
 }
 
-fn failing(on_failure: OnFailure) -> &'static str {
+fn failing(on_failure: FailureMode) -> &'static str {
     match on_failure {
-        OnFailure::Open => "failing open",
-        OnFailure::Closed => "failing closed",
+        FailureMode::Open => "failing open",
+        FailureMode::Closed => "failing closed",
     }
 }
 
-impl fmt::Display for Refusal {
+impl fmt::Display for FilterRefusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "account {:?}, policy {:?}, rules: {}", self.account, self.policy, self.rules.join(", "))
     }
 }
 
-impl fmt::Display for Event {
+impl fmt::Display for ControllerEvent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        const REMEDY: &str = "run `passquorum-agent status`";
+        const STATUS_HINT: &str = "run `passquorum-agent status`";
         match self {
             Self::Refused(refusal) => write!(f, "a password was refused: {refusal}"),
             Self::WouldRefuse(refusal) => {
                 write!(f, "a policy in shadow mode would refuse a password: {refusal}")
             }
             Self::RulesUnusable { account, reason, on_failure } => {
-                write!(f, "{} for account {account:?}: {reason}; {REMEDY}", failing(*on_failure))
+                write!(f, "{} for account {account:?}: {reason}; {STATUS_HINT}", failing(*on_failure))
             }
             Self::BreachesUnusable { account, reason, on_failure } => write!(
                 f,
-                "{} for account {account:?}: the list of breached passwords cannot be read ({reason}); {REMEDY}",
+                "{} for account {account:?}: the list of breached passwords cannot be read ({reason}); {STATUS_HINT}",
                 failing(*on_failure)
             ),
             Self::Panic { account, on_failure } => {
@@ -146,7 +149,7 @@ impl fmt::Display for Event {
             Self::AgentStopped => f.write_str("the agent stopped; the installed rules stay in force"),
             Self::AgentFailed(reason) => write!(f, "the agent cannot run: {reason}"),
             Self::RulesInstalled(version) => write!(f, "the rules of version {version} were installed"),
-            Self::DocumentNotTaken(text) | Self::Problem(text) | Self::SetupWarning(text) => {
+            Self::DocumentRejected(text) | Self::Problem(text) | Self::SetupWarning(text) => {
                 f.write_str(text)
             }
             Self::SetupFailed(reason) => write!(f, "the installation failed: {reason}"),

@@ -2,9 +2,9 @@
 //!
 //! ```text
 //! pq-local-1 CHECKSUM        CRC-32C of all that follows this line
-//! {"version":…}              the [`Head`]
+//! {"version":…}              the [`RulesHeader`]
 //! {"common":"…"}             the word lists
-//! "alice" TAB {"choice":…}   one line for each [`Account`], sorted
+//! "alice" TAB {"choice":…}   one line for each [`AccountRecord`], sorted
 //! ```
 //!
 //! On Samba a new process reads it for each password. So a reader parses the head, finds one account by bisection, and
@@ -14,10 +14,10 @@
 #[doc(hidden)]
 pub mod fuzzing;
 
-use crate::folder::{Folder, Item};
-use passquorum_rules::controller::published::{Policy, Published, Version};
-use passquorum_rules::facts::Attribute;
-use passquorum_rules::scope::Choice;
+use crate::folder::{LocalFile, LocalFolder};
+use passquorum_rules::context::AttributeName;
+use passquorum_rules::controller::published::{PublishedPolicy, PublishedRules, RulesVersion};
+use passquorum_rules::scope::SelectedPolicies;
 use passquorum_rules::words::WordLists;
 use serde::{Deserialize, Serialize};
 use std::cmp::Ordering;
@@ -26,11 +26,11 @@ use std::io::{self, BufRead as _};
 use std::ops::Range;
 use std::sync::OnceLock;
 
-const FORMAT: &str = "pq-local-1";
+const FORMAT_TAG: &str = "pq-local-1";
 
 /// Why the controller cannot use its rules.
 #[derive(Debug, thiserror::Error)]
-pub enum Unusable {
+pub enum RulesFileError {
     #[error("the file of rules cannot be read ({0})")]
     Unreadable(#[from] io::Error),
     #[error("the file of rules is damaged, or of another release")]
@@ -39,48 +39,48 @@ pub enum Unusable {
 
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Head {
-    pub version: Version,
+pub struct RulesHeader {
+    pub version: RulesVersion,
     /// Milliseconds since 1970.
     pub issued: u64,
-    pub policies: Vec<Policy>,
+    pub policies: Vec<PublishedPolicy>,
 }
 
 /// What the rules need to know about one user.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Account {
-    /// Positions in [`Head::policies`].
-    pub choice: Choice<usize>,
+pub struct AccountRecord {
+    /// Positions in [`RulesHeader::policies`].
+    pub choice: SelectedPolicies<usize>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub attributes: BTreeMap<Attribute, Vec<String>>,
+    pub attributes: BTreeMap<AttributeName, Vec<String>>,
 }
 
-impl Account {
+impl AccountRecord {
     /// A user who belongs to exactly the groups and OUs for which `belongs` is true.
-    pub fn of(policies: &[Policy], belongs: impl Fn(&String) -> bool) -> Self {
+    pub fn of(policies: &[PublishedPolicy], belongs: impl Fn(&String) -> bool) -> Self {
         let including = policies.iter().enumerate().filter(|(_, policy)| policy.scope.includes(&belongs));
         let is_shadow = |place: &usize| policies.get(*place).is_some_and(|policy| policy.shadow);
         Self {
-            choice: Choice::among(including.map(|(place, _)| place), is_shadow),
+            choice: SelectedPolicies::among(including.map(|(place, _)| place), is_shadow),
             attributes: BTreeMap::new(),
         }
     }
 
     /// A user whom the file does not list.
     #[must_use]
-    pub fn unlisted(policies: &[Policy]) -> Self {
+    pub fn unlisted(policies: &[PublishedPolicy]) -> Self {
         Self::of(policies, |_| false)
     }
 }
 
 /// The bytes of the file for these users, given by their account names.
-pub fn encode(published: &Published, accounts: &[(String, Account)]) -> io::Result<Vec<u8>> {
-    let Published { issued, version, rules } = published;
-    let head = Head { version: version.clone(), issued: *issued, policies: rules.policies.clone() };
+pub fn encode(published: &PublishedRules, accounts: &[(String, AccountRecord)]) -> io::Result<Vec<u8>> {
+    let PublishedRules { issued, version, rules } = published;
+    let head = RulesHeader { version: version.clone(), issued: *issued, policies: rules.policies.clone() };
     let mut body = format!("{}\n{}\n", serde_json::to_string(&head)?, serde_json::to_string(&rules.lists)?);
     // Most users need no line. One whose name ends in `$` does: without it the user counts as a computer.
-    let unlisted = Account::unlisted(&rules.policies);
+    let unlisted = AccountRecord::unlisted(&rules.policies);
     let listed = accounts.iter().filter(|(name, account)| *account != unlisted || name.ends_with('$'));
     let lines: BTreeMap<_, _> = listed.map(|(name, account)| (key(name), account)).collect();
     for (key, account) in lines {
@@ -95,7 +95,7 @@ fn key(account: &str) -> String {
 }
 
 fn first_line(body: &[u8]) -> String {
-    format!("{FORMAT} {:08x}\n", crc32c::crc32c(body))
+    format!("{FORMAT_TAG} {:08x}\n", crc32c::crc32c(body))
 }
 
 fn sealed(body: &[u8]) -> Vec<u8> {
@@ -108,40 +108,40 @@ fn line_at(bytes: &[u8], start: usize) -> Range<usize> {
     start..start + bytes.get(start..).unwrap_or_default().skip_until(b'\n').unwrap_or_default()
 }
 
-fn parse<'a, T: Deserialize<'a>>(json: Option<&'a [u8]>) -> Result<T, Unusable> {
-    json.and_then(|json| serde_json::from_slice(json).ok()).ok_or(Unusable::Damaged)
+fn parse<'a, T: Deserialize<'a>>(json: Option<&'a [u8]>) -> Result<T, RulesFileError> {
+    json.and_then(|json| serde_json::from_slice(json).ok()).ok_or(RulesFileError::Damaged)
 }
 
 /// A file whose checksum is right.
 pub struct LocalRules {
-    pub head: Head,
+    pub head: RulesHeader,
     bytes: Vec<u8>,
     lists_line: Range<usize>,
     lists: OnceLock<Option<WordLists>>,
 }
 
 impl LocalRules {
-    pub fn load(folder: &Folder) -> Result<Self, Unusable> {
-        Self::decode(std::fs::read(folder.path(Item::Rules))?)
+    pub fn load(folder: &LocalFolder) -> Result<Self, RulesFileError> {
+        Self::decode(std::fs::read(folder.path(LocalFile::Rules))?)
     }
 
-    fn decode(bytes: Vec<u8>) -> Result<Self, Unusable> {
+    fn decode(bytes: Vec<u8>) -> Result<Self, RulesFileError> {
         let (first, body) = bytes.split_at(line_at(&bytes, 0).end);
         if first != first_line(body).as_bytes() {
-            return Err(Unusable::Damaged);
+            return Err(RulesFileError::Damaged);
         }
         let head_line = line_at(&bytes, first.len());
         let lists_line = line_at(&bytes, head_line.end);
         Ok(Self { head: parse(bytes.get(head_line))?, bytes, lists_line, lists: OnceLock::new() })
     }
 
-    pub fn lists(&self) -> Result<&WordLists, Unusable> {
+    pub fn lists(&self) -> Result<&WordLists, RulesFileError> {
         let lists = self.lists.get_or_init(|| parse(self.bytes.get(self.lists_line.clone())).ok());
-        lists.as_ref().ok_or(Unusable::Damaged)
+        lists.as_ref().ok_or(RulesFileError::Damaged)
     }
 
     /// The account with this name, in any case, if the file lists it.
-    pub fn account(&self, name: &str) -> Result<Option<Account>, Unusable> {
+    pub fn account(&self, name: &str) -> Result<Option<AccountRecord>, RulesFileError> {
         let wanted = key(name);
         let mut rest = self.bytes.get(self.lists_line.end..).unwrap_or_default();
         while !rest.is_empty() {
@@ -178,7 +178,7 @@ mod tests {
             other in "[ab \t\n\"ä$]{0,4}",
         ) {
             let account = |place: &usize| {
-                Account { choice: Choice { enforced: Some(*place), shadow: None }, attributes: BTreeMap::new() }
+                AccountRecord { choice: SelectedPolicies { enforced: Some(*place), shadow: None }, attributes: BTreeMap::new() }
             };
             let accounts: Vec<_> = listed.iter().map(|(name, place)| (name.clone(), account(place))).collect();
             let rules = LocalRules::decode(encode(&fixtures::published(Vec::new()), &accounts)?)?;

@@ -1,20 +1,20 @@
 //! The controller's local folder. Only the agent writes there, and only the system and its administrators may read it.
 
-use passquorum_rules::controller::published::OnFailure;
+use passquorum_rules::controller::published::FailureMode;
 use std::fs::{self, File};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
 /// An agent whose last heartbeat is older than this does not run.
-const HEARTBEAT_LASTS: Duration = Duration::from_secs(20);
+const HEARTBEAT_TTL: Duration = Duration::from_secs(20);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Folder(PathBuf);
+pub struct LocalFolder(PathBuf);
 
 /// The files in the folder.
 #[derive(Debug, Clone, Copy)]
-pub enum Item {
+pub enum LocalFile {
     /// What the filter reads: [`crate::file`].
     Rules,
     Breaches,
@@ -30,7 +30,7 @@ pub enum Item {
     Lock,
 }
 
-impl Default for Folder {
+impl Default for LocalFolder {
     fn default() -> Self {
         if cfg!(windows) {
             // LSASS, a service and an administrator's shell must agree. The variable `ProgramData` may differ among them.
@@ -42,7 +42,7 @@ impl Default for Folder {
     }
 }
 
-impl Folder {
+impl LocalFolder {
     pub fn at(path: impl Into<PathBuf>) -> Self {
         Self(path.into())
     }
@@ -53,15 +53,15 @@ impl Folder {
     }
 
     #[must_use]
-    pub fn path(&self, item: Item) -> PathBuf {
+    pub fn path(&self, item: LocalFile) -> PathBuf {
         self.0.join(match item {
-            Item::Rules => "rules",
-            Item::Breaches => "breaches",
-            Item::FailClosed => "fail-closed",
-            Item::Heartbeat => "heartbeat",
-            Item::Document => "document",
-            Item::Report => "report.json",
-            Item::Lock => "lock",
+            LocalFile::Rules => "rules",
+            LocalFile::Breaches => "breaches",
+            LocalFile::FailClosed => "fail-closed",
+            LocalFile::Heartbeat => "heartbeat",
+            LocalFile::Document => "document",
+            LocalFile::Report => "report.json",
+            LocalFile::Lock => "lock",
         })
     }
 
@@ -74,7 +74,11 @@ impl Folder {
     }
 
     /// Replaces a file in one step with what `write` writes. If `write` fails, the file stays as it is.
-    pub fn replace(&self, item: Item, write: impl FnOnce(&mut File) -> io::Result<()>) -> io::Result<()> {
+    pub fn replace(
+        &self,
+        item: LocalFile,
+        write: impl FnOnce(&mut File) -> io::Result<()>,
+    ) -> io::Result<()> {
         self.create()?;
         let path = self.path(item);
         let draft = path.with_extension("new");
@@ -87,7 +91,7 @@ impl Folder {
     }
 
     /// Replaces a file unless it holds these bytes already.
-    pub fn put(&self, item: Item, bytes: &[u8]) -> io::Result<()> {
+    pub fn put(&self, item: LocalFile, bytes: &[u8]) -> io::Result<()> {
         if fs::read(self.path(item)).is_ok_and(|present| present == bytes) {
             return Ok(());
         }
@@ -95,7 +99,7 @@ impl Folder {
     }
 
     /// Removes a file if it exists.
-    pub fn remove(&self, item: Item) -> io::Result<()> {
+    pub fn remove(&self, item: LocalFile) -> io::Result<()> {
         match fs::remove_file(self.path(item)) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
             result => result,
@@ -103,38 +107,39 @@ impl Folder {
     }
 
     #[must_use]
-    pub fn on_failure(&self) -> OnFailure {
-        if self.path(Item::FailClosed).exists() { OnFailure::Closed } else { OnFailure::Open }
+    pub fn on_failure(&self) -> FailureMode {
+        if self.path(LocalFile::FailClosed).exists() { FailureMode::Closed } else { FailureMode::Open }
     }
 
-    pub fn set_on_failure(&self, on_failure: OnFailure) -> io::Result<()> {
+    pub fn set_on_failure(&self, on_failure: FailureMode) -> io::Result<()> {
         match on_failure {
-            OnFailure::Open => self.remove(Item::FailClosed),
-            OnFailure::Closed => self.put(Item::FailClosed, b""),
+            FailureMode::Open => self.remove(LocalFile::FailClosed),
+            FailureMode::Closed => self.put(LocalFile::FailClosed, b""),
         }
     }
 
-    /// Records that the agent runs. An agent that stops removes [`Item::Heartbeat`].
+    /// Records that the agent runs. An agent that stops removes [`LocalFile::Heartbeat`].
     pub fn beat(&self, now: SystemTime) -> io::Result<()> {
-        File::create(self.path(Item::Heartbeat))?.set_modified(now)
+        File::create(self.path(LocalFile::Heartbeat))?.set_modified(now)
     }
 
     #[must_use]
     pub fn agent_runs(&self, now: SystemTime) -> bool {
         // A heartbeat lies in the future after the clock was set back.
         let distance = |beat| now.duration_since(beat).unwrap_or_else(|ahead| ahead.duration());
-        Stamp::of(&self.path(Item::Heartbeat)).is_ok_and(|beat| distance(beat.modified) < HEARTBEAT_LASTS)
+        FileStamp::of(&self.path(LocalFile::Heartbeat))
+            .is_ok_and(|beat| distance(beat.modified) < HEARTBEAT_TTL)
     }
 }
 
 /// Shows whether a file has changed, without reading it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Stamp {
+pub struct FileStamp {
     pub bytes: u64,
     modified: SystemTime,
 }
 
-impl Stamp {
+impl FileStamp {
     pub fn of(path: &Path) -> io::Result<Self> {
         let metadata = fs::metadata(path)?;
         Ok(Self { bytes: metadata.len(), modified: metadata.modified()? })
@@ -148,22 +153,22 @@ mod tests {
     #[test]
     fn a_failed_write_leaves_the_former_file_and_no_draft() {
         let temporary = tempfile::tempdir().unwrap();
-        let folder = Folder::at(temporary.path().join("made"));
-        folder.put(Item::Rules, b"former").unwrap();
+        let folder = LocalFolder::at(temporary.path().join("made"));
+        folder.put(LocalFile::Rules, b"former").unwrap();
         let half = |file: &mut File| file.write_all(b"ha").and(Err(io::Error::other("full")));
-        assert!(folder.replace(Item::Rules, half).is_err());
-        assert_eq!(fs::read(folder.path(Item::Rules)).unwrap(), b"former");
+        assert!(folder.replace(LocalFile::Rules, half).is_err());
+        assert_eq!(fs::read(folder.path(LocalFile::Rules)).unwrap(), b"former");
         assert_eq!(fs::read_dir(folder.root()).unwrap().count(), 1);
     }
 
     #[test]
     fn the_agent_runs_while_its_heartbeat_is_within_twenty_seconds() {
         let temporary = tempfile::tempdir().unwrap();
-        let folder = Folder::at(temporary.path());
+        let folder = LocalFolder::at(temporary.path());
         let at = |seconds| SystemTime::UNIX_EPOCH + Duration::from_secs(seconds);
         folder.beat(at(1000)).unwrap();
         assert_eq!([980, 999, 1019, 1020].map(|now| folder.agent_runs(at(now))), [false, true, true, false]);
-        folder.remove(Item::Heartbeat).unwrap();
+        folder.remove(LocalFile::Heartbeat).unwrap();
         assert!(!folder.agent_runs(at(1000)));
     }
 }

@@ -1,13 +1,13 @@
 //! Whether a controller accepts a new password.
 
-use crate::event::{Event, Refusal};
-use crate::file::{Account, LocalRules, Unusable};
-use crate::folder::{Folder, Item};
+use crate::event::{ControllerEvent, FilterRefusal};
+use crate::file::{AccountRecord, LocalRules, RulesFileError};
+use crate::folder::{LocalFile, LocalFolder};
 use passquorum_rules::breaches::BreachedPasswords;
+use passquorum_rules::context::{AccountDetails, RuleContext};
 use passquorum_rules::controller::probe;
-use passquorum_rules::controller::published::{OnFailure, Policy};
-use passquorum_rules::facts::{Facts, Owner};
-use passquorum_rules::rule::{LONGEST, Rule};
+use passquorum_rules::controller::published::{FailureMode, PublishedPolicy};
+use passquorum_rules::rule::{MAX_PASSWORD_LEN, Rule};
 use passquorum_rules::words::WordLists;
 use std::borrow::Borrow;
 use std::fs::File;
@@ -16,19 +16,23 @@ use std::time::SystemTime;
 
 /// What the controller passes to its filter. It has no `Debug`, since it holds a password.
 #[derive(Clone, Copy)]
-pub struct Request<'a> {
+pub struct FilterRequest<'a> {
     pub account: &'a str,
     /// Empty if the user has none.
     pub full_name: &'a str,
     pub password: &'a str,
 }
 
-impl Request<'_> {
+impl FilterRequest<'_> {
     /// The user, as far as the controller describes them.
     #[must_use]
-    pub fn owner(&self) -> Owner {
+    pub fn owner(&self) -> AccountDetails {
         let display_name = if self.full_name.is_empty() { self.account } else { self.full_name };
-        Owner { account: self.account.into(), display_name: display_name.into(), ..Owner::default() }
+        AccountDetails {
+            account: self.account.into(),
+            display_name: display_name.into(),
+            ..AccountDetails::default()
+        }
     }
 
     fn is_probe(&self) -> bool {
@@ -48,14 +52,14 @@ impl Request<'_> {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Verdict {
+pub enum FilterVerdict {
     /// No person chose this password, and no rule may refuse it.
     Exempt,
     Accepted,
     Refused,
 }
 
-impl Verdict {
+impl FilterVerdict {
     fn accepted_if(is_accepted: bool) -> Self {
         if is_accepted { Self::Accepted } else { Self::Refused }
     }
@@ -64,79 +68,80 @@ impl Verdict {
 /// Judges a password by the rules that `load` returns. If they are unusable, or the code panics, the folder says
 /// whether the password is accepted.
 pub fn judge<R: Borrow<LocalRules>>(
-    request: Request<'_>,
-    folder: &Folder,
-    load: impl FnOnce() -> Result<R, Unusable>,
-    log: &mut dyn FnMut(Event),
-) -> Verdict {
+    request: FilterRequest<'_>,
+    folder: &LocalFolder,
+    load: impl FnOnce() -> Result<R, RulesFileError>,
+    log: &mut dyn FnMut(ControllerEvent),
+) -> FilterVerdict {
     if request.is_always_exempt() {
-        return Verdict::Exempt;
+        return FilterVerdict::Exempt;
     }
     let reason = match catch_unwind(AssertUnwindSafe(|| by_rules(request, folder, load()?.borrow(), log))) {
         Ok(Ok(verdict)) => return verdict,
-        _ if request.is_named_like_a_machine() => return Verdict::Exempt,
+        _ if request.is_named_like_a_machine() => return FilterVerdict::Exempt,
         Ok(Err(unusable)) => Some(unusable.to_string()),
         Err(_) => None,
     };
     let account = request.account.to_owned();
     let on_failure = folder.on_failure();
     log(match reason {
-        Some(reason) => Event::RulesUnusable { account, reason, on_failure },
-        None => Event::Panic { account, on_failure },
+        Some(reason) => ControllerEvent::RulesUnusable { account, reason, on_failure },
+        None => ControllerEvent::Panic { account, on_failure },
     });
-    Verdict::accepted_if(on_failure == OnFailure::Open)
+    FilterVerdict::accepted_if(on_failure == FailureMode::Open)
 }
 
 fn by_rules(
-    request: Request<'_>,
-    folder: &Folder,
+    request: FilterRequest<'_>,
+    folder: &LocalFolder,
     rules: &LocalRules,
-    log: &mut dyn FnMut(Event),
-) -> Result<Verdict, Unusable> {
-    let Request { account, password, .. } = request;
+    log: &mut dyn FnMut(ControllerEvent),
+) -> Result<FilterVerdict, RulesFileError> {
+    let FilterRequest { account, password, .. } = request;
     if request.is_probe() {
         let agent_runs = || folder.agent_runs(SystemTime::now());
-        return Ok(Verdict::accepted_if(probe::accepts(password, &rules.head.version, agent_runs)));
+        return Ok(FilterVerdict::accepted_if(probe::accepts(password, &rules.head.version, agent_runs)));
     }
     let policies = &rules.head.policies;
-    let Account { choice, attributes } = match rules.account(account)? {
+    let AccountRecord { choice, attributes } = match rules.account(account)? {
         Some(listed) => listed,
-        None if request.is_named_like_a_machine() => return Ok(Verdict::Exempt),
-        None => Account::unlisted(policies),
+        None if request.is_named_like_a_machine() => return Ok(FilterVerdict::Exempt),
+        None => AccountRecord::unlisted(policies),
     };
-    let policy =
-        |place: Option<usize>| place.map(|place| policies.get(place).ok_or(Unusable::Damaged)).transpose();
+    let policy = |place: Option<usize>| {
+        place.map(|place| policies.get(place).ok_or(RulesFileError::Damaged)).transpose()
+    };
     let enforced = policy(choice.enforced)?;
     let shadow = policy(choice.shadow)?;
 
     let needs =
         |is_it: fn(&Rule) -> bool| enforced.iter().chain(&shadow).flat_map(|policy| &policy.rules).any(is_it);
     let needs_lists = needs(|rule| matches!(rule, Rule::Dictionary(rule) if !rule.lists.is_empty()));
-    let owner = Owner { attributes, ..request.owner() };
+    let owner = AccountDetails { attributes, ..request.owner() };
     let no_lists = WordLists::new();
-    let facts = Facts {
+    let facts = RuleContext {
         is_breached: needs(|rule| matches!(rule, Rule::Breached(_))) && is_breached(request, folder, log),
-        ..Facts::of(&owner, if needs_lists { rules.lists()? } else { &no_lists })
+        ..RuleContext::of(&owner, if needs_lists { rules.lists()? } else { &no_lists })
     };
 
     if let Some(refusal) = shadow.and_then(|policy| refusal(policy, password, &facts)) {
-        log(Event::WouldRefuse(refusal));
+        log(ControllerEvent::WouldRefuse(refusal));
     }
     let Some(refusal) = enforced.and_then(|policy| refusal(policy, password, &facts)) else {
-        return Ok(Verdict::Accepted);
+        return Ok(FilterVerdict::Accepted);
     };
-    log(Event::Refused(refusal));
-    Ok(Verdict::Refused)
+    log(ControllerEvent::Refused(refusal));
+    Ok(FilterVerdict::Refused)
 }
 
-fn refusal(policy: &Policy, password: &str, facts: &Facts<'_>) -> Option<Refusal> {
+fn refusal(policy: &PublishedPolicy, password: &str, facts: &RuleContext<'_>) -> Option<FilterRefusal> {
     // Some rules take time by the square of the length, so they never see more than a domain allows.
-    let rules: Vec<_> = if password.chars().nth(LONGEST as usize).is_some() {
+    let rules: Vec<_> = if password.chars().nth(MAX_PASSWORD_LEN as usize).is_some() {
         vec!["length"]
     } else {
         policy.rules.iter().filter(|rule| !rule.accepts(password, facts)).map(Rule::name).collect()
     };
-    (!rules.is_empty()).then(|| Refusal {
+    (!rules.is_empty()).then(|| FilterRefusal {
         account: facts.owner.account.clone(),
         policy: policy.name.clone(),
         rules,
@@ -144,47 +149,52 @@ fn refusal(policy: &Policy, password: &str, facts: &Facts<'_>) -> Option<Refusal
 }
 
 /// Without a usable list, a controller that fails closed counts every password as breached.
-fn is_breached(request: Request<'_>, folder: &Folder, log: &mut dyn FnMut(Event)) -> bool {
-    let list = File::open(folder.path(Item::Breaches)).and_then(BreachedPasswords::open);
+fn is_breached(
+    request: FilterRequest<'_>,
+    folder: &LocalFolder,
+    log: &mut dyn FnMut(ControllerEvent),
+) -> bool {
+    let list = File::open(folder.path(LocalFile::Breaches)).and_then(BreachedPasswords::open);
     list.and_then(|mut list| list.holds(request.password)).unwrap_or_else(|error| {
         let on_failure = folder.on_failure();
-        log(Event::BreachesUnusable {
+        log(ControllerEvent::BreachesUnusable {
             account: request.account.into(),
             reason: error.to_string(),
             on_failure,
         });
-        on_failure == OnFailure::Closed
+        on_failure == FailureMode::Closed
     })
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Verdict::{Accepted, Exempt, Refused};
+    use super::FilterVerdict::{Accepted, Exempt, Refused};
     use super::*;
     use crate::file::encode;
     use crate::fixtures::{policy, published};
-    use passquorum_rules::controller::probe::Question;
+    use passquorum_rules::controller::probe::ProbeKind;
     use passquorum_rules::rule::{BreachedRule, LengthRule};
 
     struct Controller {
-        folder: Folder,
+        folder: LocalFolder,
         _temporary: tempfile::TempDir,
     }
 
     impl Controller {
         /// Each user is in the group of the same name.
-        fn with(policies: Vec<Policy>, users: &[&str]) -> Self {
+        fn with(policies: Vec<PublishedPolicy>, users: &[&str]) -> Self {
             let temporary = tempfile::tempdir().unwrap();
-            let folder = Folder::at(temporary.path());
-            let account = |user: &&str| ((*user).to_owned(), Account::of(&policies, |group| group == user));
+            let folder = LocalFolder::at(temporary.path());
+            let account =
+                |user: &&str| ((*user).to_owned(), AccountRecord::of(&policies, |group| group == user));
             let accounts: Vec<_> = users.iter().map(account).collect();
-            folder.put(Item::Rules, &encode(&published(policies), &accounts).unwrap()).unwrap();
+            folder.put(LocalFile::Rules, &encode(&published(policies), &accounts).unwrap()).unwrap();
             Self { folder, _temporary: temporary }
         }
 
         /// The verdict, and the numbers of the events.
-        fn ask(&self, account: &str, password: &str) -> (Verdict, Vec<u16>) {
-            let request = Request { account, full_name: "", password };
+        fn ask(&self, account: &str, password: &str) -> (FilterVerdict, Vec<u16>) {
+            let request = FilterRequest { account, full_name: "", password };
             let mut events = Vec::new();
             let load = || LocalRules::load(&self.folder);
             (judge(request, &self.folder, load, &mut |event| events.push(event.number())), events)
@@ -192,7 +202,7 @@ mod tests {
     }
 
     fn at_least(min: u32) -> Vec<Rule> {
-        vec![Rule::Length(LengthRule { min, max: LONGEST })]
+        vec![Rule::Length(LengthRule { min, max: MAX_PASSWORD_LEN })]
     }
 
     #[test]
@@ -206,16 +216,16 @@ mod tests {
         all_pass();
         assert_eq!(controller.ask("Cash$", "x"), (Refused, vec![100]));
         assert_eq!(controller.ask("krbtgt2", "x"), (Refused, vec![100]));
-        controller.folder.put(Item::Rules, b"damaged").unwrap();
+        controller.folder.put(LocalFile::Rules, b"damaged").unwrap();
         assert_eq!(controller.ask("bob", "x"), (Accepted, vec![110]));
-        controller.folder.set_on_failure(OnFailure::Closed).unwrap();
+        controller.folder.set_on_failure(FailureMode::Closed).unwrap();
         assert_eq!(controller.ask("bob", "long enough"), (Refused, vec![110]));
         all_pass();
     }
 
     #[test]
     fn a_new_account_gets_the_policy_of_everybody_and_a_shadow_policy_only_logs() {
-        let shadow = Policy { shadow: true, ..policy("next", &["ada"], at_least(6)) };
+        let shadow = PublishedPolicy { shadow: true, ..policy("next", &["ada"], at_least(6)) };
         let policies = vec![shadow, policy("admins", &["ada"], at_least(4)), policy("all", &[], at_least(2))];
         let controller = Controller::with(policies, &["ada"]);
         assert_eq!(controller.ask("new", "1"), (Refused, vec![100]));
@@ -241,7 +251,7 @@ mod tests {
         let controller = Controller::with(vec![policy("one", &["ada"], rules)], &["ada"]);
         assert_eq!(controller.ask("ada", "1"), (Refused, vec![111, 100]));
         assert_eq!(controller.ask("ada", "12"), (Accepted, vec![111]));
-        controller.folder.set_on_failure(OnFailure::Closed).unwrap();
+        controller.folder.set_on_failure(FailureMode::Closed).unwrap();
         assert_eq!(controller.ask("ada", "12"), (Refused, vec![111, 100]));
         assert_eq!(controller.ask("bob", "12"), (Accepted, vec![]));
     }
@@ -249,10 +259,10 @@ mod tests {
     #[test]
     fn the_probe_is_answered_only_with_usable_rules() {
         let controller = Controller::with(Vec::new(), &[]);
-        let version = Question::HasVersion(published(Vec::new()).version);
-        let questions = [Question::Acceptable, Question::Unacceptable, version, Question::AgentRuns];
+        let version = ProbeKind::HasVersion(published(Vec::new()).version);
+        let questions = [ProbeKind::Acceptable, ProbeKind::Unacceptable, version, ProbeKind::AgentRuns];
         let answers = || {
-            let [named, on_windows] = [probe::ACCOUNT, ""].map(|account| {
+            let [named, on_windows] = [probe::PROBE_ACCOUNT, ""].map(|account| {
                 questions.each_ref().map(|question| controller.ask(account, &question.password()).0)
             });
             assert_eq!(named, on_windows);
@@ -261,9 +271,9 @@ mod tests {
         assert_eq!(answers(), [Accepted, Refused, Accepted, Refused]);
         controller.folder.beat(SystemTime::now()).unwrap();
         assert_eq!(answers(), [Accepted, Refused, Accepted, Accepted]);
-        controller.folder.remove(Item::Rules).unwrap();
+        controller.folder.remove(LocalFile::Rules).unwrap();
         assert_eq!(answers(), [Accepted; 4]);
-        controller.folder.set_on_failure(OnFailure::Closed).unwrap();
+        controller.folder.set_on_failure(FailureMode::Closed).unwrap();
         assert_eq!(answers(), [Refused; 4]);
     }
 
@@ -271,21 +281,24 @@ mod tests {
     fn a_user_who_chooses_a_password_of_the_probe_gets_the_ordinary_rules() {
         let policies = vec![policy("long", &["ada"], at_least(200)), policy("all", &[], at_least(2))];
         let controller = Controller::with(policies, &["ada"]);
-        assert_eq!(controller.ask("ada", &Question::Acceptable.password()).0, Refused);
-        assert_eq!(controller.ask("bob", &Question::Unacceptable.password()).0, Accepted);
+        assert_eq!(controller.ask("ada", &ProbeKind::Acceptable.password()).0, Refused);
+        assert_eq!(controller.ask("bob", &ProbeKind::Unacceptable.password()).0, Accepted);
     }
 
     #[test]
     fn a_panic_fails_open_or_closed() {
         let controller = Controller::with(Vec::new(), &[]);
-        for (on_failure, verdict) in [(OnFailure::Open, Accepted), (OnFailure::Closed, Refused)] {
+        for (on_failure, verdict) in [(FailureMode::Open, Accepted), (FailureMode::Closed, Refused)] {
             controller.folder.set_on_failure(on_failure).unwrap();
-            let request = Request { account: "ada", full_name: "", password: "x" };
+            let request = FilterRequest { account: "ada", full_name: "", password: "x" };
             let mut events = Vec::new();
             let judged = judge::<LocalRules>(request, &controller.folder, || panic!(), &mut |event| {
                 events.push(event)
             });
-            assert_eq!((judged, events), (verdict, vec![Event::Panic { account: "ada".into(), on_failure }]));
+            assert_eq!(
+                (judged, events),
+                (verdict, vec![ControllerEvent::Panic { account: "ada".into(), on_failure }])
+            );
         }
     }
 }

@@ -8,18 +8,18 @@ use windows_sys::Win32::System::EventLog::{
 };
 
 #[derive(Debug, Clone, Copy)]
-pub enum Kind {
+pub enum EventLogType {
     Information,
     Warning,
     Error,
 }
 
 /// The event is lost if the log's service does not run.
-pub fn report(source: &str, kind: Kind, number: u16, text: &str) {
+pub fn report(source: &str, kind: EventLogType, number: u16, text: &str) {
     let kind = match kind {
-        Kind::Information => EVENTLOG_INFORMATION_TYPE,
-        Kind::Warning => EVENTLOG_WARNING_TYPE,
-        Kind::Error => EVENTLOG_ERROR_TYPE,
+        EventLogType::Information => EVENTLOG_INFORMATION_TYPE,
+        EventLogType::Warning => EVENTLOG_WARNING_TYPE,
+        EventLogType::Error => EVENTLOG_ERROR_TYPE,
     };
     let source = wide(source);
     let text = wide(text);

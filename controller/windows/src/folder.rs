@@ -1,7 +1,7 @@
 //! A folder for keys or rules, which only SYSTEM and Administrators may open.
 
 use crate::calls::{check, check_code, wide};
-use crate::security::{ADMINISTRATORS, Local, SYSTEM, Token, sid_text};
+use crate::security::{ADMINISTRATORS_SID, LocalPtr, SYSTEM_SID, WindowsToken, sid_text};
 use std::fs::{File, OpenOptions};
 use std::io;
 use std::os::windows::fs::{MetadataExt as _, OpenOptionsExt as _};
@@ -19,18 +19,18 @@ use windows_sys::Win32::Storage::FileSystem::{
     FILE_SHARE_READ, FILE_SHARE_WRITE, MOVEFILE_DELAY_UNTIL_REBOOT, MoveFileExW,
 };
 
-const ACCESS: &str = "O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)";
-const EVERYONE: &str = "S-1-1-0";
+const PRIVATE_SDDL: &str = "O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)";
+const EVERYONE_SID: &str = "S-1-1-0";
 /// Types of entries in a list of permissions.
-const ALLOWS: u8 = 0;
-const DENIES: u8 = 1;
+const ALLOW_ACE_TYPE: u8 = 0;
+const DENY_ACE_TYPE: u8 = 1;
 
 /// While this lives, the folder cannot be renamed or removed.
-pub struct Private(#[expect(dead_code, reason = "it is only held open")] File);
+pub struct PrivateFolder(#[expect(dead_code, reason = "it is only held open")] File);
 
 /// Creates the folder if it is missing. Any user may create a folder in ProgramData, and could plant a file in it. So
 /// this refuses a link, and a folder that another account owns or may open.
-pub fn private(path: &Path) -> io::Result<Private> {
+pub fn private(path: &Path) -> io::Result<PrivateFolder> {
     let opened = create(path).and_then(|()| {
         let flags = FILE_FLAG_BACKUP_SEMANTICS | FILE_FLAG_OPEN_REPARSE_POINT;
         OpenOptions::new()
@@ -46,10 +46,13 @@ pub fn private(path: &Path) -> io::Result<Private> {
     if !metadata.is_dir() || metadata.file_attributes() & FILE_ATTRIBUTE_REPARSE_POINT != 0 {
         return Err(refused("is a link or a file; remove it".into()));
     }
-    let own = Token::own()?.user()?;
-    match accounts(&folder)?.iter().find(|sid| ![SYSTEM, ADMINISTRATORS, &own].contains(&sid.as_str())) {
+    let own = WindowsToken::own()?.user()?;
+    match accounts(&folder)?
+        .iter()
+        .find(|sid| ![SYSTEM_SID, ADMINISTRATORS_SID, &own].contains(&sid.as_str()))
+    {
         Some(other) => Err(refused(format!("is open to the account {other}; remove the folder"))),
-        None => Ok(Private(folder)),
+        None => Ok(PrivateFolder(folder)),
     }
 }
 
@@ -61,8 +64,8 @@ pub fn remove_at_restart(path: &Path) -> io::Result<()> {
 }
 
 fn create(path: &Path) -> io::Result<()> {
-    let access = wide(ACCESS);
-    let mut descriptor = Local(null_mut());
+    let access = wide(PRIVATE_SDDL);
+    let mut descriptor = LocalPtr(null_mut());
     // SAFETY: both texts end with a zero, and the descriptor outlives its use.
     unsafe {
         let parse = ConvertStringSecurityDescriptorToSecurityDescriptorW;
@@ -84,7 +87,7 @@ fn create(path: &Path) -> io::Result<()> {
 fn accounts(folder: &File) -> io::Result<Vec<String>> {
     let mut owner = null_mut();
     let mut list = null_mut();
-    let mut descriptor = Local(null_mut());
+    let mut descriptor = LocalPtr(null_mut());
     let handle = folder.as_raw_handle();
     let parts = OWNER_SECURITY_INFORMATION | DACL_SECURITY_INFORMATION;
     // SAFETY: owner and list lie in the descriptor, which outlives their use. An entry's type is read before its SID.
@@ -94,7 +97,7 @@ fn accounts(folder: &File) -> io::Result<Vec<String>> {
         let read = GetSecurityInfo(handle, kind, parts, &mut owner, null_mut(), &mut list, null_mut(), all);
         check_code("reading the folder's permissions", read)?;
         if owner.is_null() || list.is_null() {
-            return Ok(vec![EVERYONE.into()]);
+            return Ok(vec![EVERYONE_SID.into()]);
         }
         let mut accounts = vec![sid_text(owner)?];
         for index in 0..(*list).AceCount {
@@ -102,9 +105,9 @@ fn accounts(folder: &File) -> io::Result<Vec<String>> {
             check("reading a permission", GetAce(list, index.into(), &mut entry))?;
             let entry = entry.cast::<ACCESS_ALLOWED_ACE>();
             match (*entry).Header.AceType {
-                ALLOWS => accounts.push(sid_text((&raw mut (*entry).SidStart).cast())?),
-                DENIES => {}
-                _ => accounts.push(EVERYONE.into()),
+                ALLOW_ACE_TYPE => accounts.push(sid_text((&raw mut (*entry).SidStart).cast())?),
+                DENY_ACE_TYPE => {}
+                _ => accounts.push(EVERYONE_SID.into()),
             }
         }
         Ok(accounts)

@@ -11,7 +11,7 @@ use windows_sys::Win32::Networking::Ldap::{
 };
 
 /// `LDAP_AUTH_NEGOTIATE` of winldap.h: Kerberos, or else NTLM.
-const NEGOTIATE: u32 = 0x0486;
+const LDAP_AUTH_NEGOTIATE: u32 = 0x0486;
 
 #[derive(Debug, Clone, Copy)]
 pub struct LdapError {
@@ -32,9 +32,9 @@ fn check(step: &'static str, code: u32) -> Result<(), LdapError> {
 }
 
 /// Memory of the LDAP client, and the function that frees it.
-struct Owned<T>(*mut T, unsafe extern "C" fn(*mut T) -> u32);
+struct LdapPtr<T>(*mut T, unsafe extern "C" fn(*mut T) -> u32);
 
-impl<T> Drop for Owned<T> {
+impl<T> Drop for LdapPtr<T> {
     fn drop(&mut self) {
         if !self.0.is_null() {
             // SAFETY: each `Owned` is made with the function that belongs to its pointer, and is its only owner.
@@ -78,31 +78,31 @@ unsafe fn bytes(value: *const LDAP_BERVAL) -> Vec<u8> {
 
 /// `page` is how many entries the controller returns at a time.
 #[derive(Clone, Copy)]
-pub enum Scope {
+pub enum WinLdapScope {
     Object,
     Children { page: u16 },
     Subtree { page: u16 },
 }
 
-pub struct Search<'a> {
+pub struct WinLdapSearch<'a> {
     pub base: &'a str,
-    pub scope: Scope,
+    pub scope: WinLdapScope,
     pub filter: &'a str,
     pub attributes: &'a [&'a str],
 }
 
-pub struct Entry {
+pub struct WinLdapEntry {
     pub dn: String,
     /// The values of each attribute of the search, in its order.
     pub values: Vec<Vec<Vec<u8>>>,
 }
 
-pub struct Connection {
-    session: Owned<LDAP>,
+pub struct WinLdapConnection {
+    session: LdapPtr<LDAP>,
     timeout: LDAP_TIMEVAL,
 }
 
-impl Connection {
+impl WinLdapConnection {
     /// Connects, and binds with Negotiate. All traffic is signed and sealed.
     pub fn open(host: &str, timeout: Duration) -> Result<Self, LdapError> {
         let host = wide(host);
@@ -111,7 +111,7 @@ impl Connection {
         // SAFETY: the name ends with a zero. The session is checked before its use. Each option takes either a pointer
         // to a number that outlives the call, or 0 and 1 in place of the pointer.
         unsafe {
-            let session = Owned(api::ldap_initW(host.as_ptr(), api::LDAP_PORT), api::ldap_unbind);
+            let session = LdapPtr(api::ldap_initW(host.as_ptr(), api::LDAP_PORT), api::ldap_unbind);
             if session.0.is_null() {
                 return Err(LdapError { step: "the start", code: api::LdapGetLastError() });
             }
@@ -131,28 +131,32 @@ impl Connection {
             }
             check("the connection", api::ldap_connect(session.0, &mut timeout))?;
             if binds {
-                check("the bind", api::ldap_bind_sW(session.0, null(), null(), NEGOTIATE))?;
+                check("the bind", api::ldap_bind_sW(session.0, null(), null(), LDAP_AUTH_NEGOTIATE))?;
             }
             Ok(Self { session, timeout })
         }
     }
 
-    pub fn search(&mut self, search: &Search<'_>, each: &mut dyn FnMut(Entry)) -> Result<(), LdapError> {
+    pub fn search(
+        &mut self,
+        search: &WinLdapSearch<'_>,
+        each: &mut dyn FnMut(WinLdapEntry),
+    ) -> Result<(), LdapError> {
         let session = self.session.0;
         let base = wide(search.base);
         let filter = wide(search.filter);
         let names: Vec<_> = search.attributes.iter().map(wide).collect();
         let attributes: Vec<_> = names.iter().map(|name| name.as_ptr()).chain([null()]).collect();
         let (scope, page_size) = match search.scope {
-            Scope::Object => (api::LDAP_SCOPE_BASE, None),
-            Scope::Children { page } => (api::LDAP_SCOPE_ONELEVEL, Some(page)),
-            Scope::Subtree { page } => (api::LDAP_SCOPE_SUBTREE, Some(page)),
+            WinLdapScope::Object => (api::LDAP_SCOPE_BASE, None),
+            WinLdapScope::Children { page } => (api::LDAP_SCOPE_ONELEVEL, Some(page)),
+            WinLdapScope::Subtree { page } => (api::LDAP_SCOPE_SUBTREE, Some(page)),
         };
         let mut cookie = Vec::new();
         loop {
             let control = page_size.map(|size| self.page_control(size, &mut cookie)).transpose()?;
             let controls = [control.as_ref().map_or(null(), |control| control.0.cast_const()), null()];
-            let mut page = Owned(null_mut(), api::ldap_msgfree);
+            let mut page = LdapPtr(null_mut(), api::ldap_msgfree);
             // SAFETY: all texts end with a zero, both arrays end with null, and all outlive the call. The entries
             // belong to the page, which lives until they are copied.
             unsafe {
@@ -185,10 +189,10 @@ impl Connection {
         }
     }
 
-    fn page_control(&self, size: u16, cookie: &mut [u8]) -> Result<Owned<LDAPControlW>, LdapError> {
+    fn page_control(&self, size: u16, cookie: &mut [u8]) -> Result<LdapPtr<LDAPControlW>, LdapError> {
         let mut value = LDAP_BERVAL { bv_len: cookie.len() as u32, bv_val: cookie.as_mut_ptr() };
         let value = if cookie.is_empty() { null_mut() } else { &raw mut value };
-        let mut control = Owned(null_mut(), api::ldap_control_freeW);
+        let mut control = LdapPtr(null_mut(), api::ldap_control_freeW);
         // SAFETY: the cookie outlives the call, which copies it.
         let code =
             unsafe { api::ldap_create_page_controlW(self.session.0, size.into(), value, 1, &mut control.0) };
@@ -196,9 +200,9 @@ impl Connection {
     }
 
     /// Empty after the last page.
-    fn next_cookie(&self, page: &Owned<LDAPMessage>) -> Result<Vec<u8>, LdapError> {
+    fn next_cookie(&self, page: &LdapPtr<LDAPMessage>) -> Result<Vec<u8>, LdapError> {
         let session = self.session.0;
-        let mut controls = Owned(null_mut(), api::ldap_controls_freeW);
+        let mut controls = LdapPtr(null_mut(), api::ldap_controls_freeW);
         let mut result = 0;
         let mut count = 0;
         let mut cookie = null_mut();
@@ -230,20 +234,20 @@ impl Connection {
 
     /// # Safety
     /// `entry` is part of a living result of this session, and each name ends with a zero.
-    unsafe fn copy(&self, entry: *mut LDAPMessage, names: &[Vec<u16>]) -> Entry {
+    unsafe fn copy(&self, entry: *mut LDAPMessage, names: &[Vec<u16>]) -> WinLdapEntry {
         // SAFETY: as the caller promises. The name and the values are copied before they are freed.
         unsafe {
             let name = api::ldap_get_dnW(self.session.0, entry);
             let dn = text(name);
             api::ldap_memfreeW(name);
             let values = |name: &Vec<u16>| {
-                let values = Owned(
+                let values = LdapPtr(
                     api::ldap_get_values_lenW(self.session.0, entry, name.as_ptr()),
                     api::ldap_value_free_len,
                 );
                 terminated(values.0).iter().map(|value| bytes(*value)).collect()
             };
-            Entry { dn, values: names.iter().map(values).collect() }
+            WinLdapEntry { dn, values: names.iter().map(values).collect() }
         }
     }
 

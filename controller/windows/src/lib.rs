@@ -5,7 +5,7 @@
 
 pub mod calls;
 pub mod event_log;
-pub mod filter_mark;
+pub mod filter_marker;
 pub mod folder;
 pub mod ldap;
 pub mod security;

@@ -16,21 +16,21 @@ use windows_sys::Win32::Security::{
 };
 use windows_sys::Win32::System::Threading::{GetCurrentProcess, OpenProcessToken};
 
-pub const SYSTEM: &str = "S-1-5-18";
-pub const ADMINISTRATORS: &str = "S-1-5-32-544";
+pub const SYSTEM_SID: &str = "S-1-5-18";
+pub const ADMINISTRATORS_SID: &str = "S-1-5-32-544";
 
 /// Memory that Windows has allocated for us.
-pub struct Local<T>(pub *mut T);
+pub struct LocalPtr<T>(pub *mut T);
 
-impl<T> Drop for Local<T> {
+impl<T> Drop for LocalPtr<T> {
     fn drop(&mut self) {
         // SAFETY: the pointer is null or from `LocalAlloc`, and ours.
         unsafe { LocalFree(self.0.cast()) };
     }
 }
 
-pub fn sid(text: &str) -> io::Result<Local<c_void>> {
-    let mut sid = Local(null_mut());
+pub fn sid(text: &str) -> io::Result<LocalPtr<c_void>> {
+    let mut sid = LocalPtr(null_mut());
     // SAFETY: the text ends with a zero.
     check("reading a SID", unsafe { ConvertStringSidToSidW(wide(text).as_ptr(), &mut sid.0) })?;
     Ok(sid)
@@ -39,7 +39,7 @@ pub fn sid(text: &str) -> io::Result<Local<c_void>> {
 /// # Safety
 /// `sid` is valid.
 pub unsafe fn sid_text(sid: PSID) -> io::Result<String> {
-    let mut written = Local(null_mut());
+    let mut written = LocalPtr(null_mut());
     // SAFETY: as the caller promises. The result ends with a zero.
     unsafe { check("writing a SID", ConvertSidToStringSidW(sid, &mut written.0)).map(|()| text(written.0)) }
 }
@@ -58,9 +58,9 @@ pub fn account_of(sid_text: &str) -> io::Result<(String, String)> {
     check("looking up an account", found).map(|()| (narrow(&domain), narrow(&name)))
 }
 
-pub struct Token(pub OwnedHandle);
+pub struct WindowsToken(pub OwnedHandle);
 
-impl Token {
+impl WindowsToken {
     /// # Safety
     /// `open` writes a new handle if it succeeds.
     pub unsafe fn from(step: &str, open: impl FnOnce(*mut HANDLE) -> i32) -> io::Result<Self> {
@@ -115,9 +115,9 @@ pub unsafe fn allow(object: HANDLE, kind: SE_OBJECT_TYPE, who: &str, rights: Opt
         grfInheritance: 0,
         Trustee: TRUSTEE_W { ptstrName: who.0.cast(), ..TRUSTEE_W::default() },
     };
-    let mut descriptor = Local(null_mut());
+    let mut descriptor = LocalPtr(null_mut());
     let mut old = null_mut();
-    let mut new = Local(null_mut());
+    let mut new = LocalPtr(null_mut());
     let part = DACL_SECURITY_INFORMATION;
     let none = null_mut();
     // SAFETY: as the caller promises. The old list lies in the descriptor, which outlives its use.

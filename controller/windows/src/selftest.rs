@@ -4,13 +4,13 @@ use std::fmt::Display;
 use std::io::{self, Write as _};
 
 /// Each text is one clause.
-pub enum Outcome {
+pub enum WindowsCheckOutcome {
     Passed(String),
     Failed { seen: String, fix: String },
     Skipped(String),
 }
 
-impl Outcome {
+impl WindowsCheckOutcome {
     pub fn passed(seen: impl Display) -> Self {
         Self::Passed(seen.to_string())
     }
@@ -40,13 +40,13 @@ pub struct SelfTest {
 
 impl SelfTest {
     /// Prints at once, since the next check may wait for the network.
-    pub fn check(&mut self, name: &str, outcome: Outcome) {
+    pub fn check(&mut self, name: &str, outcome: WindowsCheckOutcome) {
         let (count, word, text) = match outcome {
-            Outcome::Passed(seen) => (&mut self.passed, "ok", seen),
-            Outcome::Failed { seen, fix } => {
+            WindowsCheckOutcome::Passed(seen) => (&mut self.passed, "ok", seen),
+            WindowsCheckOutcome::Failed { seen, fix } => {
                 (&mut self.failed, "FAILED", format!("{seen}\n{:9}fix: {fix}", ""))
             }
-            Outcome::Skipped(why) => (&mut self.skipped, "skipped", why),
+            WindowsCheckOutcome::Skipped(why) => (&mut self.skipped, "skipped", why),
         };
         *count += 1;
         // `finish` reports an output that is closed.

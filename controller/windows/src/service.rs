@@ -1,7 +1,7 @@
 //! Runs the process as a service of Windows, and looks after an installed one.
 
 use crate::calls::{check, wide};
-use crate::selftest::Outcome;
+use crate::selftest::WindowsCheckOutcome;
 use std::ffi::c_void;
 use std::io;
 use std::ptr::{null, null_mut};
@@ -18,14 +18,14 @@ use windows_sys::Win32::System::Services::{
 };
 
 /// How long Windows should expect a stop to take, in milliseconds.
-const STOP_TAKES: u32 = 120_000;
+const STOP_WAIT_HINT_MS: u32 = 120_000;
 
-type Work = Box<dyn Fn(&Receiver<()>) -> bool + Send + Sync>;
+type ServiceFn = Box<dyn Fn(&Receiver<()>) -> bool + Send + Sync>;
 
 // Windows calls plain functions, so what they need is in statics.
-static SERVICE: OnceLock<(Vec<u16>, Work)> = OnceLock::new();
-static STOP: OnceLock<Sender<()>> = OnceLock::new();
-static HANDLE: AtomicPtr<c_void> = AtomicPtr::new(null_mut());
+static SERVICE: OnceLock<(Vec<u16>, ServiceFn)> = OnceLock::new();
+static STOP_SENDER: OnceLock<Sender<()>> = OnceLock::new();
+static STATUS_HANDLE: AtomicPtr<c_void> = AtomicPtr::new(null_mut());
 
 /// Calls `work` with a channel that receives the request to stop. `work` returns whether it ended well.
 /// Fails if the service control manager did not start this process.
@@ -46,10 +46,10 @@ pub fn run(name: &str, work: impl Fn(&Receiver<()>) -> bool + Send + Sync + 'sta
 extern "system" fn serve(_: u32, _: *mut *mut u16) {
     let Some((name, work)) = SERVICE.get() else { return };
     let (stop, stopped) = mpsc::channel();
-    STOP.get_or_init(|| stop);
+    STOP_SENDER.get_or_init(|| stop);
     // SAFETY: the name ends with a zero and is static. The handler needs no context.
     let handle = unsafe { RegisterServiceCtrlHandlerExW(name.as_ptr(), Some(control), null()) };
-    HANDLE.store(handle, Ordering::SeqCst);
+    STATUS_HANDLE.store(handle, Ordering::SeqCst);
     let accepted = SERVICE_ACCEPT_STOP | SERVICE_ACCEPT_SHUTDOWN;
     announce(SERVICE_RUNNING, SERVICE_STATUS { dwControlsAccepted: accepted, ..SERVICE_STATUS::default() });
     let mut end = SERVICE_STATUS::default();
@@ -64,9 +64,9 @@ extern "system" fn control(request: u32, _: u32, _: *mut c_void, _: *mut c_void)
         SERVICE_CONTROL_STOP | SERVICE_CONTROL_SHUTDOWN => {
             announce(
                 SERVICE_STOP_PENDING,
-                SERVICE_STATUS { dwWaitHint: STOP_TAKES, ..SERVICE_STATUS::default() },
+                SERVICE_STATUS { dwWaitHint: STOP_WAIT_HINT_MS, ..SERVICE_STATUS::default() },
             );
-            let _ = STOP.get().map(|stop| stop.send(()));
+            let _ = STOP_SENDER.get().map(|stop| stop.send(()));
             NO_ERROR
         }
         SERVICE_CONTROL_INTERROGATE => NO_ERROR,
@@ -78,13 +78,13 @@ fn announce(state: u32, details: SERVICE_STATUS) {
     let status =
         SERVICE_STATUS { dwServiceType: SERVICE_WIN32_OWN_PROCESS, dwCurrentState: state, ..details };
     // SAFETY: the status outlives the call, and Windows checks the handle.
-    unsafe { SetServiceStatus(HANDLE.load(Ordering::SeqCst), &status) };
+    unsafe { SetServiceStatus(STATUS_HANDLE.load(Ordering::SeqCst), &status) };
 }
 
 /// The service control manager, or a service.
-struct Handle(api::SC_HANDLE);
+struct ServiceHandle(api::SC_HANDLE);
 
-impl Handle {
+impl ServiceHandle {
     fn of_service(name: &str, access: u32) -> io::Result<Self> {
         let opened =
             |step, handle: api::SC_HANDLE| check(step, (!handle.is_null()).into()).map(|()| Self(handle));
@@ -97,7 +97,7 @@ impl Handle {
     }
 }
 
-impl Drop for Handle {
+impl Drop for ServiceHandle {
     fn drop(&mut self) {
         // SAFETY: the handle is open, and ours.
         unsafe { api::CloseServiceHandle(self.0) };
@@ -106,7 +106,7 @@ impl Drop for Handle {
 
 /// Has Windows start the service again ten seconds after it crashed or ended with an error.
 pub fn restart_after_failure(name: &str) -> io::Result<()> {
-    let service = Handle::of_service(name, api::SERVICE_CHANGE_CONFIG | api::SERVICE_START)?;
+    let service = ServiceHandle::of_service(name, api::SERVICE_CHANGE_CONFIG | api::SERVICE_START)?;
     let mut restart = api::SC_ACTION { Type: api::SC_ACTION_RESTART, Delay: 10_000 };
     let actions = api::SERVICE_FAILURE_ACTIONSW {
         dwResetPeriod: 86_400,
@@ -129,16 +129,18 @@ pub fn restart_after_failure(name: &str) -> io::Result<()> {
 
 /// For a self-test: whether the service runs. `log` names the place that says why it does not.
 #[must_use]
-pub fn check_running(name: &str, log: &str) -> Outcome {
+pub fn check_running(name: &str, log: &str) -> WindowsCheckOutcome {
     let mut status = SERVICE_STATUS::default();
-    let asked = Handle::of_service(name, api::SERVICE_QUERY_STATUS).and_then(|service| {
+    let asked = ServiceHandle::of_service(name, api::SERVICE_QUERY_STATUS).and_then(|service| {
         // SAFETY: the handle is open.
         check("asking the service", unsafe { api::QueryServiceStatus(service.0, &mut status) })
     });
     match asked {
-        Err(error) => Outcome::failed(error, "install the MSI package again"),
-        Ok(()) if status.dwCurrentState == SERVICE_RUNNING => Outcome::passed(format_args!("{name} runs")),
-        Ok(()) => Outcome::failed(
+        Err(error) => WindowsCheckOutcome::failed(error, "install the MSI package again"),
+        Ok(()) if status.dwCurrentState == SERVICE_RUNNING => {
+            WindowsCheckOutcome::passed(format_args!("{name} runs"))
+        }
+        Ok(()) => WindowsCheckOutcome::failed(
             format_args!("{name} does not run"),
             format_args!("run `sc.exe start {name}`; if it stops again, see {log}"),
         ),

@@ -23,14 +23,14 @@ thread_local! {
 
 /// Contained code has panicked. The error does not include the panic's message, which may quote the input.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("a library panicked on its input{}", At(.place.as_deref()))]
-pub struct Panicked {
+#[error("a library panicked on its input{}", PanicLocation(.place.as_deref()))]
+pub struct PanicError {
     place: Option<String>,
 }
 
-struct At<'a>(Option<&'a str>);
+struct PanicLocation<'a>(Option<&'a str>);
 
-impl fmt::Display for At<'_> {
+impl fmt::Display for PanicLocation<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.0.map_or(Ok(()), |place| write!(f, " at {place}"))
     }
@@ -50,17 +50,17 @@ pub fn end_process_on_panic() {
 }
 
 /// Marks the thread as running contained code until it is dropped.
-struct Mark {
+struct ContainmentGuard {
     before: bool,
 }
 
-impl Mark {
+impl ContainmentGuard {
     fn set() -> Self {
         Self { before: IS_CONTAINED.replace(true) }
     }
 }
 
-impl Drop for Mark {
+impl Drop for ContainmentGuard {
     fn drop(&mut self) {
         IS_CONTAINED.set(self.before);
     }
@@ -70,32 +70,32 @@ impl Drop for Mark {
 ///
 /// # Errors
 /// When the code panics.
-pub fn contain<T>(code: impl FnOnce() -> T) -> Result<T, Panicked> {
-    let mark = Mark::set();
+pub fn contain<T>(code: impl FnOnce() -> T) -> Result<T, PanicError> {
+    let mark = ContainmentGuard::set();
     let done = panic::catch_unwind(AssertUnwindSafe(code));
     // The panic's payload may be a type of the library, whose destructor may panic too.
     let done = done.map_err(|payload| drop(panic::catch_unwind(AssertUnwindSafe(|| drop(payload)))));
     drop(mark);
-    done.map_err(|()| Panicked { place: PLACE.take() })
+    done.map_err(|()| PanicError { place: PLACE.take() })
 }
 
 /// A future that returns its panic as an error; see [`contained`].
 #[must_use = "futures do nothing unless polled"]
-pub struct Contained<'a, T: 'a>(Pin<Box<dyn Future<Output = T> + Send + 'a>>);
+pub struct ContainedFuture<'a, T: 'a>(Pin<Box<dyn Future<Output = T> + Send + 'a>>);
 
 /// As [`contain`], for a future. It does not contain the tasks that the future spawns.
-pub fn contained<'a, T>(future: impl Future<Output = T> + Send + 'a) -> Contained<'a, T> {
-    Contained(Box::pin(future))
+pub fn contained<'a, T>(future: impl Future<Output = T> + Send + 'a) -> ContainedFuture<'a, T> {
+    ContainedFuture(Box::pin(future))
 }
 
-impl<T> fmt::Debug for Contained<'_, T> {
+impl<T> fmt::Debug for ContainedFuture<'_, T> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Contained")
     }
 }
 
-impl<T> Future for Contained<'_, T> {
-    type Output = Result<T, Panicked>;
+impl<T> Future for ContainedFuture<'_, T> {
+    type Output = Result<T, PanicError>;
 
     fn poll(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Self::Output> {
         match contain(|| self.0.as_mut().poll(cx)) {
@@ -105,7 +105,7 @@ impl<T> Future for Contained<'_, T> {
     }
 }
 
-impl<'a, T: 'a> Drop for Contained<'a, T> {
+impl<'a, T: 'a> Drop for ContainedFuture<'a, T> {
     fn drop(&mut self) {
         let future = mem::replace(&mut self.0, Box::pin(std::future::pending()));
         // The code that drops the future cannot use an error.

@@ -19,9 +19,9 @@ macro_rules! catalogues {
 }
 
 /// What [`catalogues!`] gives.
-pub type Sources = &'static [(&'static str, &'static str); SHIPPED];
+pub type CatalogueSources = &'static [(&'static str, &'static str); LANGUAGE_COUNT];
 
-const SHIPPED: usize = 18;
+const LANGUAGE_COUNT: usize = 18;
 
 /// The languages in which a reader of this one can be served, the nearest first. The first is the language itself.
 #[must_use]
@@ -46,14 +46,14 @@ pub fn nearest(tag: &str) -> Vec<&str> {
 
 /// Texts that have placeholders but no plural forms. A language is parsed when it is first used.
 pub struct PlainCatalogues {
-    sources: Sources,
-    texts: [OnceLock<BTreeMap<&'static str, String>>; SHIPPED],
+    sources: CatalogueSources,
+    texts: [OnceLock<BTreeMap<&'static str, String>>; LANGUAGE_COUNT],
 }
 
 impl PlainCatalogues {
     #[must_use]
-    pub const fn new(sources: Sources) -> Self {
-        Self { sources, texts: [const { OnceLock::new() }; SHIPPED] }
+    pub const fn new(sources: CatalogueSources) -> Self {
+        Self { sources, texts: [const { OnceLock::new() }; LANGUAGE_COUNT] }
     }
 
     /// A text in exactly this language, with its placeholders as `{name}`.

@@ -2,25 +2,25 @@
 //!
 //! The caller locks the stored keeper, calls it, and stores it durably before it shows the result or acts on it.
 
-use crate::code::{Challenge, Response};
-use crate::pairing::Pairing;
+use crate::code::{Challenge, ResponseCode};
+use crate::pairing::PairingKey;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 /// How long a challenge is open, in seconds.
-pub const LIFE: u64 = 30 * 60;
+pub const CHALLENGE_TTL_SECS: u64 = 30 * 60;
 /// The wrong responses and passwords that end a challenge.
-pub const TRIES: u8 = 3;
-/// The pause after the first challenge that ended so. It doubles each time, up to [`LIFE`].
-const FIRST_PAUSE: u64 = 60;
+pub const MAX_ATTEMPTS: u8 = 3;
+/// The pause after the first challenge that ended so. It doubles each time, up to [`CHALLENGE_TTL_SECS`].
+const INITIAL_BACKOFF_SECS: u64 = 60;
 /// How far the calendar may fall behind the uptime, as when a time server corrects it.
-const DRIFT: u64 = 5 * 60;
+const MAX_DRIFT_SECS: u64 = 5 * 60;
 /// How many ended challenges the computer can name.
-const REMEMBERED: usize = 8;
+const MAX_ENDED_CHALLENGES: usize = 8;
 
 /// The computer's clocks, in seconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Moment {
+pub struct ClockReading {
     /// Differs with each start of the computer.
     pub boot: Uuid,
     /// Since that start, with sleep and hibernation. No user can set it.
@@ -29,7 +29,7 @@ pub struct Moment {
     pub calendar: u64,
 }
 
-impl Moment {
+impl ClockReading {
     /// `None` if the computer has started again in between.
     fn since(self, earlier: Self) -> Option<u64> {
         self.uptime.checked_sub(earlier.uptime).filter(|_| self.boot == earlier.boot)
@@ -39,7 +39,7 @@ impl Moment {
 /// Why a challenge is no longer open.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum End {
+pub enum EndReason {
     Used,
     Expired,
     Restarted,
@@ -51,53 +51,53 @@ pub enum End {
 
 /// Why the computer refuses a response.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Refusal {
+pub enum RedeemError {
     /// It is for this user and for a challenge that has ended, or no challenge is open any more.
-    Ended { why: End, tries_left: u8 },
+    Ended { why: EndReason, tries_left: u8 },
     /// It is for another computer, user or challenge, or was made with another key.
-    Foreign { tries_left: u8 },
+    WrongResponse { tries_left: u8 },
     /// It is for this user and challenge, but for another password.
-    OtherPassword { tries_left: u8 },
+    PasswordMismatch { tries_left: u8 },
 }
 
-impl Refusal {
+impl RedeemError {
     /// 0 if no challenge is open now.
     #[must_use]
     pub fn tries_left(self) -> u8 {
         let (Self::Ended { tries_left, .. }
-        | Self::Foreign { tries_left }
-        | Self::OtherPassword { tries_left }) = self;
+        | Self::WrongResponse { tries_left }
+        | Self::PasswordMismatch { tries_left }) = self;
         tries_left
     }
 }
 
 /// The computer makes no challenge for this many seconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Paused(pub u64);
+pub struct PausedError(pub u64);
 
 /// A challenge that the computer shows.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Shown {
+pub struct ChallengeView {
     pub challenge: Challenge,
     pub seconds_left: u64,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-struct Open {
+struct OpenChallenge {
     challenge: Challenge,
-    made: Moment,
+    made: ClockReading,
     tries_left: u8,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct ChallengeState {
-    open: Option<Open>,
+    open: Option<OpenChallenge>,
     /// The newest first.
-    ended: Vec<(Challenge, End)>,
+    ended: Vec<(Challenge, EndReason)>,
     /// The challenges that wrong tries have ended since the last success.
     failures: u32,
-    paused_at: Option<Moment>,
+    paused_at: Option<ClockReading>,
 }
 
 impl ChallengeState {
@@ -105,17 +105,27 @@ impl ChallengeState {
     ///
     /// # Errors
     /// During the pause after too many wrong tries.
-    pub fn challenge(&mut self, pairing: &Pairing, now: Moment, random: u32) -> Result<Shown, Paused> {
+    pub fn challenge(
+        &mut self,
+        pairing: &PairingKey,
+        now: ClockReading,
+        random: u32,
+    ) -> Result<ChallengeView, PausedError> {
         self.expire(pairing, now);
         let open = match self.open {
             Some(open) => open,
             None => {
                 self.wait_out_pause(now)?;
-                *self.open.insert(Open { challenge: pairing.challenge(random), made: now, tries_left: TRIES })
+                *self.open.insert(OpenChallenge {
+                    challenge: pairing.challenge(random),
+                    made: now,
+                    tries_left: MAX_ATTEMPTS,
+                })
             }
         };
-        let seconds_left = LIFE.saturating_sub(now.since(open.made).unwrap_or(LIFE));
-        Ok(Shown { challenge: open.challenge, seconds_left })
+        let seconds_left =
+            CHALLENGE_TTL_SECS.saturating_sub(now.since(open.made).unwrap_or(CHALLENGE_TTL_SECS));
+        Ok(ChallengeView { challenge: open.challenge, seconds_left })
     }
 
     /// Checks a response before the user is asked for the password. A refusal costs a try.
@@ -124,11 +134,11 @@ impl ChallengeState {
     /// When it is not for this user and the open challenge.
     pub fn check(
         &mut self,
-        pairing: &Pairing,
-        now: Moment,
+        pairing: &PairingKey,
+        now: ClockReading,
         user: Uuid,
-        response: Response,
-    ) -> Result<(), Refusal> {
+        response: ResponseCode,
+    ) -> Result<(), RedeemError> {
         self.answered(pairing, now, user, response).map(drop)
     }
 
@@ -138,81 +148,84 @@ impl ChallengeState {
     /// As [`Self::check`], and when the response is for another password.
     pub fn redeem(
         &mut self,
-        pairing: &Pairing,
-        now: Moment,
+        pairing: &PairingKey,
+        now: ClockReading,
         user: Uuid,
-        response: Response,
+        response: ResponseCode,
         password: &str,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), RedeemError> {
         let challenge = self.answered(pairing, now, user, response)?;
         if pairing.accepts(response, challenge, user, password) != Ok(true) {
-            return Err(Refusal::OtherPassword { tries_left: self.count_try(now) });
+            return Err(RedeemError::PasswordMismatch { tries_left: self.count_try(now) });
         }
-        self.end(End::Used);
+        self.end(EndReason::Used);
         self.failures = 0;
         Ok(())
     }
 
     fn answered(
         &mut self,
-        pairing: &Pairing,
-        now: Moment,
+        pairing: &PairingKey,
+        now: ClockReading,
         user: Uuid,
-        response: Response,
-    ) -> Result<Challenge, Refusal> {
+        response: ResponseCode,
+    ) -> Result<Challenge, RedeemError> {
         self.expire(pairing, now);
         let answers = |challenge| pairing.is_for(response, challenge, user);
         let earlier = self.ended.iter().find(|(challenge, _)| answers(*challenge)).map(|(_, why)| *why);
         let Some(open) = self.open else {
-            let why = earlier.or(self.ended.first().map(|(_, why)| *why)).unwrap_or(End::Expired);
-            return Err(Refusal::Ended { why, tries_left: 0 });
+            let why = earlier.or(self.ended.first().map(|(_, why)| *why)).unwrap_or(EndReason::Expired);
+            return Err(RedeemError::Ended { why, tries_left: 0 });
         };
         if answers(open.challenge) {
             return Ok(open.challenge);
         }
         let tries_left = self.count_try(now);
-        Err(earlier.map_or(Refusal::Foreign { tries_left }, |why| Refusal::Ended { why, tries_left }))
+        Err(earlier
+            .map_or(RedeemError::WrongResponse { tries_left }, |why| RedeemError::Ended { why, tries_left }))
     }
 
-    fn expire(&mut self, pairing: &Pairing, now: Moment) {
+    fn expire(&mut self, pairing: &PairingKey, now: ClockReading) {
         let Some(open) = self.open else { return };
         match now.since(open.made) {
-            None => self.end(End::Restarted),
-            Some(age) if now.calendar.saturating_add(DRIFT) < open.made.calendar.saturating_add(age) => {
-                self.end(End::ClockSetBack);
+            None => self.end(EndReason::Restarted),
+            Some(age)
+                if now.calendar.saturating_add(MAX_DRIFT_SECS) < open.made.calendar.saturating_add(age) =>
+            {
+                self.end(EndReason::ClockSetBack);
             }
-            Some(LIFE..) => self.end(End::Expired),
-            Some(_) if !pairing.has_made(open.challenge) => self.end(End::NewKey),
+            Some(CHALLENGE_TTL_SECS..) => self.end(EndReason::Expired),
+            Some(_) if !pairing.has_made(open.challenge) => self.end(EndReason::NewKey),
             Some(_) => {}
         }
     }
 
-    fn count_try(&mut self, now: Moment) -> u8 {
+    fn count_try(&mut self, now: ClockReading) -> u8 {
         let Some(open) = &mut self.open else { return 0 };
         open.tries_left = open.tries_left.saturating_sub(1);
         let left = open.tries_left;
         if left == 0 {
-            self.end(End::TooManyTries);
+            self.end(EndReason::TooManyTries);
             (self.failures, self.paused_at) = (self.failures.saturating_add(1), Some(now));
         }
         left
     }
 
     /// After a restart the pause begins again at the start, since the calendar cannot be trusted.
-    fn wait_out_pause(&mut self, now: Moment) -> Result<(), Paused> {
+    fn wait_out_pause(&mut self, now: ClockReading) -> Result<(), PausedError> {
         let Some(since) = self.paused_at else { return Ok(()) };
-        let pause = (FIRST_PAUSE << self.failures.saturating_sub(1).min(8)).min(LIFE);
+        let pause = (INITIAL_BACKOFF_SECS << self.failures.saturating_sub(1).min(8)).min(CHALLENGE_TTL_SECS);
         match pause.saturating_sub(now.since(since).unwrap_or(now.uptime)) {
             0 => self.paused_at = None,
-            left => return Err(Paused(left)),
+            left => return Err(PausedError(left)),
         }
         Ok(())
     }
 
-    fn end(&mut self, why: End) {
+    fn end(&mut self, why: EndReason) {
         if let Some(open) = self.open.take() {
             self.ended.insert(0, (open.challenge, why));
-            self.ended.truncate(REMEMBERED);
+            self.ended.truncate(MAX_ENDED_CHALLENGES);
         }
     }
 }

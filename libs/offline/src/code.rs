@@ -5,8 +5,8 @@ use std::fmt;
 use std::str::FromStr;
 
 /// Crockford's alphabet: without I, L, O and U.
-const ALPHABET: &str = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-pub(crate) const LETTER_BITS: usize = 5;
+const CROCKFORD_ALPHABET: &str = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+pub(crate) const BITS_PER_CHAR: usize = 5;
 
 /// Why a text is not a code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -14,7 +14,7 @@ pub enum CodeError {
     #[error("the code has {expected} letters and digits, not {found}")]
     Length { expected: usize, found: usize },
     #[error("the code has no {0:?}")]
-    Letter(char),
+    InvalidChar(char),
     #[error("the code has a typing error")]
     Mistyped,
 }
@@ -22,12 +22,12 @@ pub enum CodeError {
 /// A code of `LETTERS` letters in groups of `GROUP`. It holds the bits of all letters but the last.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
-pub struct Code<const LETTERS: usize, const GROUP: usize>(u64);
+pub struct OfflineCode<const LETTERS: usize, const GROUP: usize>(u64);
 
 /// What the computer shows.
-pub type Challenge = Code<10, 5>;
+pub type Challenge = OfflineCode<10, 5>;
 /// What the site shows.
-pub type Response = Code<12, 4>;
+pub type ResponseCode = OfflineCode<12, 4>;
 
 /// The next remainder in GF(32), modulo x^5 + x^2 + 1. It finds any one wrong letter and any swap of two.
 fn step(remainder: u64, letter: u64) -> u64 {
@@ -57,9 +57,9 @@ fn separates(letter: char) -> bool {
         || matches!(letter, '-' | '\u{200B}'..='\u{2015}' | '\u{2066}'..='\u{2069}' | '\u{2212}')
 }
 
-impl<const LETTERS: usize, const GROUP: usize> Code<LETTERS, GROUP> {
+impl<const LETTERS: usize, const GROUP: usize> OfflineCode<LETTERS, GROUP> {
     pub(crate) fn of(bits: u64) -> Self {
-        Self(bits & ((1 << (LETTER_BITS * (LETTERS - 1))) - 1))
+        Self(bits & ((1 << (BITS_PER_CHAR * (LETTERS - 1))) - 1))
     }
 
     pub(crate) fn bits(self) -> u64 {
@@ -67,18 +67,21 @@ impl<const LETTERS: usize, const GROUP: usize> Code<LETTERS, GROUP> {
     }
 
     fn values(self) -> impl Iterator<Item = u64> + Clone {
-        (0..LETTERS - 1).rev().map(move |place| self.0 >> (LETTER_BITS * place) & 31)
+        (0..LETTERS - 1).rev().map(move |place| self.0 >> (BITS_PER_CHAR * place) & 31)
     }
 
     /// All letters, without dashes.
     #[must_use]
     pub fn letters(self) -> String {
         let check = step(self.values().fold(0, step), 0);
-        self.values().chain([check]).filter_map(|value| ALPHABET.chars().nth(value as usize)).collect()
+        self.values()
+            .chain([check])
+            .filter_map(|value| CROCKFORD_ALPHABET.chars().nth(value as usize))
+            .collect()
     }
 }
 
-impl<const LETTERS: usize, const GROUP: usize> FromStr for Code<LETTERS, GROUP> {
+impl<const LETTERS: usize, const GROUP: usize> FromStr for OfflineCode<LETTERS, GROUP> {
     type Err = CodeError;
 
     fn from_str(typed: &str) -> Result<Self, CodeError> {
@@ -90,14 +93,14 @@ impl<const LETTERS: usize, const GROUP: usize> FromStr for Code<LETTERS, GROUP> 
         let mut bits = 0;
         let mut remainder = 0;
         for letter in letters {
-            let value = ALPHABET.find(plain(letter)).ok_or(CodeError::Letter(letter))? as u64;
-            (bits, remainder) = (bits << LETTER_BITS | value, step(remainder, value));
+            let value = CROCKFORD_ALPHABET.find(plain(letter)).ok_or(CodeError::InvalidChar(letter))? as u64;
+            (bits, remainder) = (bits << BITS_PER_CHAR | value, step(remainder, value));
         }
-        if remainder == 0 { Ok(Self(bits >> LETTER_BITS)) } else { Err(CodeError::Mistyped) }
+        if remainder == 0 { Ok(Self(bits >> BITS_PER_CHAR)) } else { Err(CodeError::Mistyped) }
     }
 }
 
-impl<const LETTERS: usize, const GROUP: usize> fmt::Display for Code<LETTERS, GROUP> {
+impl<const LETTERS: usize, const GROUP: usize> fmt::Display for OfflineCode<LETTERS, GROUP> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (place, letter) in self.letters().chars().enumerate() {
             let dash = if place > 0 && place % GROUP == 0 { "-" } else { "" };
@@ -108,19 +111,19 @@ impl<const LETTERS: usize, const GROUP: usize> fmt::Display for Code<LETTERS, GR
 }
 
 /// A response must not reach a log.
-impl<const LETTERS: usize, const GROUP: usize> fmt::Debug for Code<LETTERS, GROUP> {
+impl<const LETTERS: usize, const GROUP: usize> fmt::Debug for OfflineCode<LETTERS, GROUP> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Code(..)")
     }
 }
 
-impl<const LETTERS: usize, const GROUP: usize> From<Code<LETTERS, GROUP>> for String {
-    fn from(code: Code<LETTERS, GROUP>) -> Self {
+impl<const LETTERS: usize, const GROUP: usize> From<OfflineCode<LETTERS, GROUP>> for String {
+    fn from(code: OfflineCode<LETTERS, GROUP>) -> Self {
         code.to_string()
     }
 }
 
-impl<const LETTERS: usize, const GROUP: usize> TryFrom<String> for Code<LETTERS, GROUP> {
+impl<const LETTERS: usize, const GROUP: usize> TryFrom<String> for OfflineCode<LETTERS, GROUP> {
     type Error = CodeError;
 
     fn try_from(text: String) -> Result<Self, CodeError> {
@@ -149,25 +152,25 @@ mod tests {
             assert_eq!(format!("{typed}{check}\n").parse(), Ok(code), "{typed}");
         }
         assert_eq!("10A20".parse::<Challenge>(), Err(CodeError::Length { expected: 10, found: 5 }));
-        assert_eq!("10A20-0000u".parse::<Challenge>(), Err(CodeError::Letter('u')));
+        assert_eq!("10A20-0000u".parse::<Challenge>(), Err(CodeError::InvalidChar('u')));
     }
 
     proptest! {
         #[test]
         fn any_wrong_letter_and_any_swap_is_found(bits: u64, one in 0..12_usize, other in 0..12_usize, letter in 0..32_usize) {
-            let letters: Vec<char> = Response::of(bits).letters().chars().collect();
+            let letters: Vec<char> = ResponseCode::of(bits).letters().chars().collect();
             let (mut wrong, mut swapped) = (letters.clone(), letters.clone());
-            wrong[one] = ALPHABET.chars().nth(letter).unwrap();
+            wrong[one] = CROCKFORD_ALPHABET.chars().nth(letter).unwrap();
             swapped.swap(one, other);
             for typed in [wrong, swapped] {
-                let expected = if typed == letters { Ok(Response::of(bits)) } else { Err(CodeError::Mistyped) };
+                let expected = if typed == letters { Ok(ResponseCode::of(bits)) } else { Err(CodeError::Mistyped) };
                 prop_assert_eq!(typed.iter().collect::<String>().parse(), expected);
             }
         }
 
         #[test]
         fn any_text_is_read_without_a_panic(typed: String) {
-            let _ = typed.parse::<Response>();
+            let _ = typed.parse::<ResponseCode>();
         }
     }
 }

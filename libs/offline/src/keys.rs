@@ -60,13 +60,18 @@ impl PublicKey {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("a public key is 32 bytes in base64url")]
-pub struct NoKey;
+pub struct ParsePublicKeyError;
 
 impl FromStr for PublicKey {
-    type Err = NoKey;
+    type Err = ParsePublicKeyError;
 
-    fn from_str(text: &str) -> Result<Self, NoKey> {
-        URL_SAFE_NO_PAD.decode(text).ok().and_then(|bytes| bytes.try_into().ok()).map(Self).ok_or(NoKey)
+    fn from_str(text: &str) -> Result<Self, ParsePublicKeyError> {
+        URL_SAFE_NO_PAD
+            .decode(text)
+            .ok()
+            .and_then(|bytes| bytes.try_into().ok())
+            .map(Self)
+            .ok_or(ParsePublicKeyError)
     }
 }
 
@@ -83,9 +88,9 @@ impl From<PublicKey> for String {
 }
 
 impl TryFrom<String> for PublicKey {
-    type Error = NoKey;
+    type Error = ParsePublicKeyError;
 
-    fn try_from(text: String) -> Result<Self, NoKey> {
+    fn try_from(text: String) -> Result<Self, ParsePublicKeyError> {
         text.parse()
     }
 }

@@ -1,6 +1,6 @@
 //! What a realm and one computer calculate with the key that they share.
 
-use crate::code::{Challenge, LETTER_BITS, Response};
+use crate::code::{BITS_PER_CHAR, Challenge, ResponseCode};
 use crate::keys::{PublicKey, SecretKey};
 use argon2::{Algorithm, Argon2, Params, Version};
 use hkdf::Hkdf;
@@ -10,35 +10,35 @@ use subtle::ConstantTimeEq as _;
 use uuid::Uuid;
 use zeroize::Zeroizing;
 
-const SALT: &[u8] = b"passquorum offline reset 1";
+const KDF_SALT: &[u8] = b"passquorum offline reset 1";
 /// A challenge is a random number, and then proof of the key.
-const RANDOM_BITS: usize = 6 * LETTER_BITS;
-const KEY_BITS: usize = 3 * LETTER_BITS;
+const RANDOM_BITS: usize = 6 * BITS_PER_CHAR;
+const KEY_BITS: usize = 3 * BITS_PER_CHAR;
 /// A response is proof of user and challenge, and then proof of the password too.
-const USER_BITS: usize = 4 * LETTER_BITS;
-const PASSWORD_BITS: usize = 7 * LETTER_BITS;
+const USER_BITS: usize = 4 * BITS_PER_CHAR;
+const PASSWORD_BITS: usize = 7 * BITS_PER_CHAR;
 /// Fixed by the protocol, whatever the library's defaults become.
-const COST: Result<Params, argon2::Error> = Params::new(19_456, 2, 1, Some(32));
+const ARGON2_PARAMS: Result<Params, argon2::Error> = Params::new(19_456, 2, 1, Some(32));
 
 /// The key that a realm and a computer share. Neither stores it.
 #[derive(Clone)]
-pub struct Pairing(Hmac<Sha256>);
+pub struct PairingKey(Hmac<Sha256>);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("the other side's public key is not usable")]
-pub struct WeakKey;
+pub struct WeakKeyError;
 
 /// The password is longer than Argon2 takes, or memory is short.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("the password could not be hashed")]
-pub struct NotHashed;
+pub struct PasswordHashError;
 
-impl Pairing {
+impl PairingKey {
     /// As the computer with this `objectGUID` derives it.
     ///
     /// # Errors
     /// When the realm's key is a point of low order.
-    pub fn at_computer(computer: Uuid, own: &SecretKey, realm: &PublicKey) -> Result<Self, WeakKey> {
+    pub fn at_computer(computer: Uuid, own: &SecretKey, realm: &PublicKey) -> Result<Self, WeakKeyError> {
         Self::derive(own.agree(realm), computer, &own.public(), realm)
     }
 
@@ -46,7 +46,7 @@ impl Pairing {
     ///
     /// # Errors
     /// When the computer's key is a point of low order.
-    pub fn at_realm(computer: Uuid, own: &SecretKey, theirs: &PublicKey) -> Result<Self, WeakKey> {
+    pub fn at_realm(computer: Uuid, own: &SecretKey, theirs: &PublicKey) -> Result<Self, WeakKeyError> {
         Self::derive(own.agree(theirs), computer, theirs, &own.public())
     }
 
@@ -55,12 +55,12 @@ impl Pairing {
         computer: Uuid,
         of_computer: &PublicKey,
         of_realm: &PublicKey,
-    ) -> Result<Self, WeakKey> {
+    ) -> Result<Self, WeakKeyError> {
         let mut key = Zeroizing::new([0; 32]);
-        Hkdf::<Sha256>::new(Some(SALT), &*agreed.ok_or(WeakKey)?)
+        Hkdf::<Sha256>::new(Some(KDF_SALT), &*agreed.ok_or(WeakKeyError)?)
             .expand_multi_info(&[computer.as_bytes(), &of_computer.0, &of_realm.0], &mut *key)
-            .map_err(|_| WeakKey)?;
-        Hmac::new_from_slice(&*key).map(Self).map_err(|_| WeakKey)
+            .map_err(|_| WeakKeyError)?;
+        Hmac::new_from_slice(&*key).map(Self).map_err(|_| WeakKeyError)
     }
 
     /// All parts after the label have a fixed length.
@@ -94,7 +94,7 @@ impl Pairing {
 
     /// Whether a response was made for this challenge and the user with this `objectGUID`, whatever the password.
     #[must_use]
-    pub fn is_for(&self, response: Response, challenge: Challenge, user: Uuid) -> bool {
+    pub fn is_for(&self, response: ResponseCode, challenge: Challenge, user: Uuid) -> bool {
         self.user_proof(challenge, user).ct_eq(&(response.bits() >> PASSWORD_BITS)).into()
     }
 
@@ -102,26 +102,31 @@ impl Pairing {
     ///
     /// # Errors
     /// When the password cannot be hashed.
-    pub fn response(&self, challenge: Challenge, user: Uuid, password: &str) -> Result<Response, NotHashed> {
+    pub fn response(
+        &self,
+        challenge: Challenge,
+        user: Uuid,
+        password: &str,
+    ) -> Result<ResponseCode, PasswordHashError> {
         let letters = challenge.letters();
         let salt = self.mac("salt", &[letters.as_bytes(), user.as_bytes()]);
         let mut slow = Zeroizing::new([0; 32]);
-        Argon2::new(Algorithm::Argon2id, Version::V0x13, COST.map_err(|_| NotHashed)?)
+        Argon2::new(Algorithm::Argon2id, Version::V0x13, ARGON2_PARAMS.map_err(|_| PasswordHashError)?)
             .hash_password_into(password.as_bytes(), &salt, &mut *slow)
-            .map_err(|_| NotHashed)?;
+            .map_err(|_| PasswordHashError)?;
         let proof =
             self.first_bits(PASSWORD_BITS, "password", &[letters.as_bytes(), user.as_bytes(), &*slow]);
-        Ok(Response::of(self.user_proof(challenge, user) << PASSWORD_BITS | proof))
+        Ok(ResponseCode::of(self.user_proof(challenge, user) << PASSWORD_BITS | proof))
     }
 
     /// Whether this is the response, compared in constant time.
     pub(crate) fn accepts(
         &self,
-        response: Response,
+        response: ResponseCode,
         challenge: Challenge,
         user: Uuid,
         password: &str,
-    ) -> Result<bool, NotHashed> {
+    ) -> Result<bool, PasswordHashError> {
         Ok(self.response(challenge, user, password)?.bits().ct_eq(&response.bits()).into())
     }
 }

@@ -4,20 +4,20 @@ use crate::code::Challenge;
 use crate::keys::PublicKey;
 
 /// The name of a computer's point, directly below its account.
-pub const NAME: &str = "passquorum-offline";
+pub const POINT_NAME: &str = "passquorum-offline";
 /// The `serviceClassName` of that point.
-pub const CLASS: &str = "passquorum offline reset";
+pub const SERVICE_CLASS: &str = "passquorum offline reset";
 /// The path on the site to which a computer's QR code leads.
-pub const PATH: &str = "/self-service/offline";
+pub const PAGE_PATH: &str = "/self-service/offline";
 
-const REALM_KEY: &str = "passquorum.offline-key";
-const ADDRESS: &str = "passquorum.offline-url";
-const KEYS: &str = "passquorum.keys";
-const CLIENT: &str = "passquorum.client";
-const SEEN: &str = "passquorum.seen";
+const REALM_KEY_KEYWORD: &str = "passquorum.offline-key";
+const URL_KEYWORD: &str = "passquorum.offline-url";
+const KEYS_KEYWORD: &str = "passquorum.keys";
+const CLIENT_KEYWORD: &str = "passquorum.client";
+const LAST_SEEN_KEYWORD: &str = "passquorum.seen";
 /// While a computer changes keys, it publishes the old ones beside the new.
-const MOST_KEYS: usize = 2;
-const LONGEST_CLIENT: usize = 60;
+const MAX_KEYS: usize = 2;
+const MAX_CLIENT_LEN: usize = 60;
 
 fn values<'k>(keywords: &'k [String], name: &'static str) -> impl Iterator<Item = &'k str> {
     keywords.iter().filter_map(move |keyword| keyword.strip_prefix(name)?.strip_prefix('='))
@@ -25,36 +25,36 @@ fn values<'k>(keywords: &'k [String], name: &'static str) -> impl Iterator<Item 
 
 /// What a realm adds to the points of its nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Offer {
+pub struct OfflineOffer {
     pub key: PublicKey,
     /// The origin at which phones reach the site, such as `https://pw.example.com`, if the realm knows it.
     pub origin: Option<String>,
 }
 
-impl Offer {
+impl OfflineOffer {
     #[must_use]
     pub fn keywords(&self) -> Vec<String> {
-        let address = self.origin.iter().map(|origin| format!("{ADDRESS}={origin}"));
-        [format!("{REALM_KEY}={}", self.key)].into_iter().chain(address).collect()
+        let address = self.origin.iter().map(|origin| format!("{URL_KEYWORD}={origin}"));
+        [format!("{REALM_KEY_KEYWORD}={}", self.key)].into_iter().chain(address).collect()
     }
 
     #[must_use]
     pub fn read(keywords: &[String]) -> Option<Self> {
-        let key = values(keywords, REALM_KEY).next()?.parse().ok()?;
-        Some(Self { key, origin: values(keywords, ADDRESS).next().map(str::to_owned) })
+        let key = values(keywords, REALM_KEY_KEYWORD).next()?.parse().ok()?;
+        Some(Self { key, origin: values(keywords, URL_KEYWORD).next().map(str::to_owned) })
     }
 }
 
 /// A computer's key, and the realm's key with which it uses it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Keys {
+pub struct EnrolledKeys {
     pub computer: PublicKey,
     pub realm: PublicKey,
     /// When the computer made its key, in seconds since 1970.
     pub made: u64,
 }
 
-impl Keys {
+impl EnrolledKeys {
     fn read(text: &str) -> Option<Self> {
         let ["1", computer, realm, made] = text.split(';').collect::<Vec<_>>()[..] else { return None };
         Some(Self { computer: computer.parse().ok()?, realm: realm.parse().ok()?, made: made.parse().ok()? })
@@ -63,35 +63,39 @@ impl Keys {
 
 /// What a computer publishes below its account.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Enrolment {
+pub struct ComputerEnrolment {
     /// The newest first.
-    pub keys: Vec<Keys>,
+    pub keys: Vec<EnrolledKeys>,
     /// Its client, such as `linux 0.1.0`.
     pub client: String,
     /// When it last wrote this, in seconds since 1970.
     pub seen: u64,
 }
 
-impl Enrolment {
+impl ComputerEnrolment {
     #[must_use]
     pub fn keywords(&self) -> Vec<String> {
-        let keys = self
-            .keys
-            .iter()
-            .map(|Keys { computer, realm, made }| format!("{KEYS}=1;{computer};{realm};{made}"));
-        keys.chain([format!("{CLIENT}={}", self.client), format!("{SEEN}={}", self.seen)]).collect()
+        let keys = self.keys.iter().map(|EnrolledKeys { computer, realm, made }| {
+            format!("{KEYS_KEYWORD}=1;{computer};{realm};{made}")
+        });
+        keys.chain([
+            format!("{CLIENT_KEYWORD}={}", self.client),
+            format!("{LAST_SEEN_KEYWORD}={}", self.seen),
+        ])
+        .collect()
     }
 
     /// `None` without a key of a known form. Any computer can write its own, so the client's name is cut to plain letters.
     #[must_use]
     pub fn read(keywords: &[String]) -> Option<Self> {
-        let mut keys: Vec<_> = values(keywords, KEYS).filter_map(Keys::read).collect();
+        let mut keys: Vec<_> = values(keywords, KEYS_KEYWORD).filter_map(EnrolledKeys::read).collect();
         keys.sort_by_key(|keys| std::cmp::Reverse((keys.made, keys.computer)));
-        keys.truncate(MOST_KEYS);
+        keys.truncate(MAX_KEYS);
         let is_plain = |letter: &char| letter.is_ascii_alphanumeric() || " .-".contains(*letter);
-        let client = values(keywords, CLIENT).next().unwrap_or_default();
-        let client = client.chars().filter(is_plain).take(LONGEST_CLIENT).collect();
-        let seen = values(keywords, SEEN).next().and_then(|seen| seen.parse().ok()).unwrap_or_default();
+        let client = values(keywords, CLIENT_KEYWORD).next().unwrap_or_default();
+        let client = client.chars().filter(is_plain).take(MAX_CLIENT_LEN).collect();
+        let seen =
+            values(keywords, LAST_SEEN_KEYWORD).next().and_then(|seen| seen.parse().ok()).unwrap_or_default();
         (!keys.is_empty()).then_some(Self { keys, client, seen })
     }
 }
@@ -104,7 +108,11 @@ pub fn link(origin: &str, computer: &str, challenge: Challenge) -> String {
         _ => format!("%{byte:02X}"),
     };
     let computer: String = computer.bytes().map(escaped).collect();
-    format!("{}{PATH}?computer={computer}&challenge={}", origin.trim_end_matches('/'), challenge.letters())
+    format!(
+        "{}{PAGE_PATH}?computer={computer}&challenge={}",
+        origin.trim_end_matches('/'),
+        challenge.letters()
+    )
 }
 
 #[cfg(test)]
@@ -119,15 +127,16 @@ mod tests {
 
     #[test]
     fn records_are_read_back_in_any_order_and_beside_keywords_of_later_releases() {
-        let keys = [2, 1].map(|made| Keys { computer: key(made), realm: key(9), made: made.into() });
-        let enrolment = Enrolment { keys: keys.to_vec(), client: "linux 0.1.0".into(), seen: 7 };
-        let offer = Offer { key: key(9), origin: Some("https://pw.example".into()) };
-        let mut keywords = [enrolment.keywords(), offer.keywords(), vec![format!("{KEYS}=2;new")]].concat();
+        let keys = [2, 1].map(|made| EnrolledKeys { computer: key(made), realm: key(9), made: made.into() });
+        let enrolment = ComputerEnrolment { keys: keys.to_vec(), client: "linux 0.1.0".into(), seen: 7 };
+        let offer = OfflineOffer { key: key(9), origin: Some("https://pw.example".into()) };
+        let mut keywords =
+            [enrolment.keywords(), offer.keywords(), vec![format!("{KEYS_KEYWORD}=2;new")]].concat();
         keywords.reverse();
-        assert_eq!(Enrolment::read(&keywords), Some(enrolment));
-        assert_eq!(Offer::read(&keywords), Some(offer));
-        keywords.insert(0, format!("{CLIENT}=\u{1b}[2J<b>x"));
-        assert_eq!(Enrolment::read(&keywords).unwrap().client, "2Jbx");
+        assert_eq!(ComputerEnrolment::read(&keywords), Some(enrolment));
+        assert_eq!(OfflineOffer::read(&keywords), Some(offer));
+        keywords.insert(0, format!("{CLIENT_KEYWORD}=\u{1b}[2J<b>x"));
+        assert_eq!(ComputerEnrolment::read(&keywords).unwrap().client, "2Jbx");
     }
 
     #[test]
@@ -142,7 +151,7 @@ mod tests {
     proptest! {
         #[test]
         fn any_keywords_are_read_without_a_panic(keywords in prop::collection::vec("passquorum\\.(keys=1;|seen=|offline-key=).*", 0..4)) {
-            let _ = (Enrolment::read(&keywords), Offer::read(&keywords));
+            let _ = (ComputerEnrolment::read(&keywords), OfflineOffer::read(&keywords));
         }
     }
 }

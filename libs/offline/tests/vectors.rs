@@ -1,7 +1,7 @@
 //! The test vectors of the manual, from both sides of the protocol.
 
 use passquorum_offline::keys::SecretKey;
-use passquorum_offline::pairing::{Pairing, WeakKey};
+use passquorum_offline::pairing::{PairingKey, WeakKeyError};
 use uuid::{Uuid, uuid};
 
 const MANUAL: &str = include_str!("../../../docs/offline-protocol.md");
@@ -11,8 +11,8 @@ const USER: Uuid = uuid!("ffeeddcc-bbaa-9988-7766-554433221100");
 #[test]
 fn realm_and_computer_calculate_what_the_manual_says() {
     let [realm, computer] = [1, 2].map(|byte| SecretKey::from_bytes([byte; 32]));
-    let at_realm = Pairing::at_realm(COMPUTER, &realm, &computer.public()).unwrap();
-    let at_computer = Pairing::at_computer(COMPUTER, &computer, &realm.public()).unwrap();
+    let at_realm = PairingKey::at_realm(COMPUTER, &realm, &computer.public()).unwrap();
+    let at_computer = PairingKey::at_computer(COMPUTER, &computer, &realm.public()).unwrap();
     for pairing in [at_realm, at_computer] {
         let challenge = pairing.challenge(123_456_789);
         let mut rows = vec![
@@ -32,5 +32,8 @@ fn realm_and_computer_calculate_what_the_manual_says() {
 #[test]
 fn a_public_key_of_low_order_is_refused() {
     let zero = "A".repeat(43).parse().unwrap();
-    assert_eq!(Pairing::at_realm(COMPUTER, &SecretKey::from_bytes([1; 32]), &zero).err(), Some(WeakKey));
+    assert_eq!(
+        PairingKey::at_realm(COMPUTER, &SecretKey::from_bytes([1; 32]), &zero).err(),
+        Some(WeakKeyError)
+    );
 }

@@ -13,25 +13,25 @@ use std::io::{self, Read, Seek, SeekFrom};
 use zeroize::Zeroizing;
 
 const MAGIC: [u8; 8] = *b"PQBREACH";
-const FORMAT: u8 = 1;
+const FORMAT_VERSION: u8 = 1;
 /// The bytes of the head.
-pub const HEAD: u64 = 32;
+pub const HEADER_BYTES: u64 = 32;
 /// The bytes of an entry.
-const ENTRY: u64 = 3;
+const ENTRY_BYTES: u64 = 3;
 /// The average number of entries in a bucket lies between half of this and this.
-const IN_BUCKET: u64 = 256;
+const TARGET_BUCKET_LEN: u64 = 256;
 /// No complete file has a larger bucket, because hashes are spread evenly.
-const MOST_IN_BUCKET: u64 = 1 << 20;
+const MAX_BUCKET_LEN: u64 = 1 << 20;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum PasswordHash {
+pub enum HashAlgorithm {
     /// SHA-1 of the password in UTF-8.
     Sha1,
     /// The hash that Windows stores: MD4 of the password in UTF-16.
     Ntlm,
 }
 
-impl PasswordHash {
+impl HashAlgorithm {
     fn number(self) -> u8 {
         match self {
             Self::Sha1 => 1,
@@ -59,39 +59,41 @@ fn first_eight(hash: &[u8]) -> u64 {
 
 /// The description at the beginning of a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Head {
-    pub hash: PasswordHash,
+pub struct BreachListHeader {
+    pub hash: HashAlgorithm,
     /// How many bits of a hash select the bucket.
     pub bits: u32,
     pub entries: u64,
 }
 
-impl Head {
-    const MOST_BITS: u32 = 28;
+impl BreachListHeader {
+    const MAX_BITS: u32 = 28;
 
     /// The number of bits for about this many passwords.
     #[must_use]
     pub fn bits_for(passwords: u64) -> u32 {
-        passwords.div_ceil(IN_BUCKET).next_power_of_two().ilog2().min(Self::MOST_BITS)
+        passwords.div_ceil(TARGET_BUCKET_LEN).next_power_of_two().ilog2().min(Self::MAX_BITS)
     }
 
     #[must_use]
-    pub fn write(self) -> [u8; HEAD as usize] {
-        let mut bytes = [0; HEAD as usize];
-        let fields = MAGIC.into_iter().chain([FORMAT, self.hash.number(), self.bits.to_le_bytes()[0]]);
+    pub fn write(self) -> [u8; HEADER_BYTES as usize] {
+        let mut bytes = [0; HEADER_BYTES as usize];
+        let fields =
+            MAGIC.into_iter().chain([FORMAT_VERSION, self.hash.number(), self.bits.to_le_bytes()[0]]);
         let fields = fields.chain([0; 5]).chain(self.entries.to_be_bytes());
         bytes.iter_mut().zip(fields).for_each(|(byte, field)| *byte = field);
         bytes
     }
 
-    fn read(bytes: &[u8; HEAD as usize]) -> Option<Self> {
+    fn read(bytes: &[u8; HEADER_BYTES as usize]) -> Option<Self> {
         let (magic, rest) = bytes.split_first_chunk::<8>()?;
         let ([format, hash, bits, ..], rest) = rest.split_first_chunk::<8>()?;
         let hash =
-            [PasswordHash::Sha1, PasswordHash::Ntlm].into_iter().find(|known| known.number() == *hash)?;
+            [HashAlgorithm::Sha1, HashAlgorithm::Ntlm].into_iter().find(|known| known.number() == *hash)?;
         let entries = u64::from_be_bytes(*rest.first_chunk()?);
         let bits = u32::from(*bits);
-        let is_ours = *magic == MAGIC && *format == FORMAT && bits <= Self::MOST_BITS && entries < 1 << 40;
+        let is_ours =
+            *magic == MAGIC && *format == FORMAT_VERSION && bits <= Self::MAX_BITS && entries < 1 << 40;
         is_ours.then_some(Self { hash, bits, entries })
     }
 
@@ -105,7 +107,7 @@ impl Head {
 
     /// The position of the list of first entries.
     fn index(self) -> u64 {
-        HEAD + ENTRY * self.entries
+        HEADER_BYTES + ENTRY_BYTES * self.entries
     }
 
     /// The length of the whole file.
@@ -119,16 +121,16 @@ impl Head {
 #[derive(Debug)]
 pub struct BreachedPasswords<F> {
     file: F,
-    head: Head,
+    head: BreachListHeader,
 }
 
 impl<F: Read + Seek> BreachedPasswords<F> {
     /// Reads the head and checks that the file is complete.
     pub fn open(mut file: F) -> io::Result<Self> {
-        let mut head = [0; HEAD as usize];
+        let mut head = [0; HEADER_BYTES as usize];
         let no_list = || io::Error::other("passquorum breaches build did not write this file");
         read_at(&mut file, 0, &mut head).map_err(|_| no_list())?;
-        let head = Head::read(&head).ok_or_else(no_list)?;
+        let head = BreachListHeader::read(&head).ok_or_else(no_list)?;
         if file.seek(SeekFrom::End(0))? != head.length() {
             return Err(io::Error::other("a part of the file is missing; build it again"));
         }
@@ -136,7 +138,7 @@ impl<F: Read + Seek> BreachedPasswords<F> {
     }
 
     #[must_use]
-    pub fn head(&self) -> Head {
+    pub fn head(&self) -> BreachListHeader {
         self.head
     }
 
@@ -153,10 +155,10 @@ impl<F: Read + Seek> BreachedPasswords<F> {
         let first = first_eight(first);
         let end = first_eight(end);
         let count =
-            end.checked_sub(first).filter(|count| *count < MOST_IN_BUCKET && end <= self.head.entries);
+            end.checked_sub(first).filter(|count| *count < MAX_BUCKET_LEN && end <= self.head.entries);
         let count = count.ok_or_else(|| io::Error::other("the file is damaged; build it again"))?;
-        let mut entries = vec![0; usize::try_from(count * ENTRY).map_err(io::Error::other)?];
-        read_at(&mut self.file, HEAD + ENTRY * first, &mut entries)?;
+        let mut entries = vec![0; usize::try_from(count * ENTRY_BYTES).map_err(io::Error::other)?];
+        read_at(&mut self.file, HEADER_BYTES + ENTRY_BYTES * first, &mut entries)?;
         Ok(entries.chunks_exact(entry.len()).any(|known| known == entry))
     }
 }
@@ -169,9 +171,9 @@ fn read_at(file: &mut (impl Read + Seek), position: u64, bytes: &mut [u8]) -> io
 /// A list of a few passwords in one bucket, for tests of its readers.
 #[must_use]
 pub fn short_list<'a>(passwords: impl IntoIterator<Item = &'a str>) -> Vec<u8> {
-    let head = Head { hash: PasswordHash::Sha1, bits: 0, entries: 0 };
+    let head = BreachListHeader { hash: HashAlgorithm::Sha1, bits: 0, entries: 0 };
     let entries: Vec<_> =
         passwords.into_iter().map(|password| head.place(head.hash.key(password)).1).collect();
-    let head = Head { entries: entries.len() as u64, ..head };
+    let head = BreachListHeader { entries: entries.len() as u64, ..head };
     [&head.write()[..], entries.as_flattened(), &0_u64.to_be_bytes(), &head.entries.to_be_bytes()].concat()
 }

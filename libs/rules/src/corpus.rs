@@ -1,6 +1,6 @@
 //! The cases of `corpus.json`, for the tests of every program that judges passwords.
 
-use crate::facts::Owner;
+use crate::context::AccountDetails;
 use crate::rule::Rule;
 use crate::words::WordLists;
 use serde::Deserialize;
@@ -10,19 +10,19 @@ pub struct Corpus {
     pub lists: WordLists,
     /// The passwords on the list of breached ones.
     pub breached: Vec<String>,
-    pub groups: Vec<Group>,
+    pub groups: Vec<CorpusGroup>,
 }
 
 /// One user with one policy.
 #[derive(Debug, Deserialize)]
-pub struct Group {
-    pub owner: Owner,
+pub struct CorpusGroup {
+    pub owner: AccountDetails,
     pub rules: Vec<Rule>,
-    pub cases: Vec<Case>,
+    pub cases: Vec<CorpusCase>,
 }
 
 #[derive(Debug, Deserialize)]
-pub struct Case {
+pub struct CorpusCase {
     pub password: String,
     /// The names of the rules that refuse it.
     pub breaks: Vec<String>,
@@ -38,7 +38,7 @@ impl Corpus {
 mod tests {
     use super::*;
     use crate::breaches::{BreachedPasswords, short_list};
-    use crate::facts::Facts;
+    use crate::context::RuleContext;
     use crate::rule::{ComplexityRule, LengthRule};
     use std::collections::BTreeSet;
 
@@ -48,11 +48,13 @@ mod tests {
         let list = short_list(breached.iter().map(String::as_str));
         let mut breached = BreachedPasswords::open(std::io::Cursor::new(list)).unwrap();
         let domain =
-            [Rule::Length(LengthRule { min: 7, max: 256 }), Rule::Complexity(ComplexityRule::OF_DOMAIN)];
-        for Group { owner, rules, cases } in &groups {
-            for Case { password, breaks } in cases {
-                let facts =
-                    Facts { is_breached: breached.holds(password).unwrap(), ..Facts::of(owner, &lists) };
+            [Rule::Length(LengthRule { min: 7, max: 256 }), Rule::Complexity(ComplexityRule::DOMAIN_DEFAULT)];
+        for CorpusGroup { owner, rules, cases } in &groups {
+            for CorpusCase { password, breaks } in cases {
+                let facts = RuleContext {
+                    is_breached: breached.holds(password).unwrap(),
+                    ..RuleContext::of(owner, &lists)
+                };
                 let broken = rules.iter().chain(&domain).filter(|rule| !rule.accepts(password, &facts));
                 assert_eq!(broken.map(Rule::name).collect::<Vec<_>>(), *breaks, "{password}");
             }

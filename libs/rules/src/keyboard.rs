@@ -8,7 +8,7 @@ use zeroize::Zeroizing;
 /// The layout of a keyboard.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Layout {
+pub enum KeyboardLayout {
     /// United States.
     Qwerty,
     /// Germany.
@@ -18,9 +18,9 @@ pub enum Layout {
 }
 
 /// The steps from a key to its neighbours on the right, below, and below on the left, as rows and columns.
-const STEPS: [(isize, isize); 3] = [(0, 1), (1, 0), (1, -1)];
+const NEIGHBOUR_OFFSETS: [(isize, isize); 3] = [(0, 1), (1, 0), (1, -1)];
 
-impl Layout {
+impl KeyboardLayout {
     #[must_use]
     pub fn all() -> BTreeSet<Self> {
         [Self::Qwerty, Self::Qwertz, Self::Azerty].into()
@@ -64,7 +64,7 @@ impl Layout {
                 one.is_some_and(|(row, column)| *next == Some((row + down, column + right)))
             })
         };
-        STEPS
+        NEIGHBOUR_OFFSETS
             .iter()
             .flat_map(|&(down, right)| [(down, right), (-down, -right)])
             .map(line)
@@ -79,13 +79,17 @@ mod tests {
 
     #[test]
     fn a_line_runs_in_any_direction_with_or_without_shift_on_its_own_keyboard() {
-        let line = |layout: Layout, text: &str| layout.longest_line(&text.chars().collect::<Vec<_>>());
+        let line =
+            |layout: KeyboardLayout, text: &str| layout.longest_line(&text.chars().collect::<Vec<_>>());
         for text in ["qwer", "poiu", "1qaz", "zaq1", "!@3$", "4esz", "jkl;"] {
-            assert_eq!(line(Layout::Qwerty, text), 4, "{text}");
+            assert_eq!(line(KeyboardLayout::Qwerty, text), 4, "{text}");
         }
-        assert_eq!([Layout::Qwerty, Layout::Qwertz].map(|layout| line(layout, "qwertz")), [5, 6]);
-        assert_eq!(line(Layout::Azerty, "azerty"), 6);
-        assert_eq!(line(Layout::Qwerty, "qwqwqw"), 2, "a turn ends the line");
-        assert_eq!(line(Layout::Qwerty, "密码密码"), 1);
+        assert_eq!(
+            [KeyboardLayout::Qwerty, KeyboardLayout::Qwertz].map(|layout| line(layout, "qwertz")),
+            [5, 6]
+        );
+        assert_eq!(line(KeyboardLayout::Azerty, "azerty"), 6);
+        assert_eq!(line(KeyboardLayout::Qwerty, "qwqwqw"), 2, "a turn ends the line");
+        assert_eq!(line(KeyboardLayout::Qwerty, "密码密码"), 1);
     }
 }

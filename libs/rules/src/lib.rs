@@ -2,16 +2,16 @@
 //! gets the same verdict wherever it is changed. The `corpus` holds the cases that each of them is tested with.
 //!
 //! Read [`rule`] first: what an administrator sets. Each rule consists of [`requirement`]s, which judge a password by
-//! the [`facts`] about its user. [`words`] and [`breaches`] are the two kinds of list. [`scope`] says whom a policy is
+//! the [`context`] about its user. [`words`] and [`breaches`] are the two kinds of list. [`scope`] says whom a policy is
 //! for, and [`controller`] is what the realm and the domain controllers tell each other.
 //!
 //! This crate does no IO and reads no clock. It builds for Linux, Windows and WebAssembly.
 
 pub mod breaches;
+pub mod context;
 pub mod controller;
 #[cfg(any(test, fuzzing, feature = "testing"))]
 pub mod corpus;
-pub mod facts;
 pub mod requirement;
 pub mod rule;
 pub mod scope;

@@ -2,10 +2,10 @@
 
 use zeroize::Zeroizing;
 
-pub(crate) type Characters = Zeroizing<Vec<char>>;
+pub(crate) type PasswordChars = Zeroizing<Vec<char>>;
 
 /// The characters as a rule compares them.
-pub(crate) fn characters(text: &str, case_sensitive: bool) -> Characters {
+pub(crate) fn characters(text: &str, case_sensitive: bool) -> PasswordChars {
     // Allocate once: a reallocation would leave an unwiped copy of the password.
     let mut characters = Zeroizing::new(Vec::with_capacity(text.len()));
     if case_sensitive {
@@ -25,12 +25,12 @@ pub(crate) fn in_a_row(characters: &[char]) -> usize {
     longest_run(characters, char::eq)
 }
 
-pub(crate) fn most_often(mut characters: Characters) -> usize {
+pub(crate) fn most_often(mut characters: PasswordChars) -> usize {
     characters.sort_unstable();
     in_a_row(&characters)
 }
 
-pub(crate) fn different(mut characters: Characters) -> usize {
+pub(crate) fn different(mut characters: PasswordChars) -> usize {
     characters.sort_unstable();
     characters.chunk_by(char::eq).count()
 }
@@ -64,7 +64,7 @@ pub(crate) fn longest_palindrome(characters: &[char]) -> usize {
 }
 
 /// The length of the longest part of `one` that `other` has too, forwards or backwards.
-pub(crate) fn shared(one: &[char], mut other: Characters) -> usize {
+pub(crate) fn shared(one: &[char], mut other: PasswordChars) -> usize {
     let forwards = shared_forwards(one, &other);
     other.reverse();
     forwards.max(shared_forwards(one, &other))

@@ -1,9 +1,9 @@
 //! The single demands that rules consist of, and the check of each.
 
-use crate::facts::{Attribute, Facts, Owner};
+use crate::context::{AccountDetails, AttributeName, RuleContext};
 use crate::patterns::{self, characters};
 use crate::rule::{
-    BreachedRule, ComplexityRule, DictionaryRule, DisallowedRule, KeyboardRule, LONGEST, LengthRule,
+    BreachedRule, ComplexityRule, DictionaryRule, DisallowedRule, KeyboardRule, LengthRule, MAX_PASSWORD_LEN,
     PropertiesRule, RepetitionRule, RequiredRule, Rule, SequenceRule, SymmetryRule,
 };
 use serde::{Deserialize, Serialize};
@@ -12,18 +12,20 @@ use std::time::Duration;
 /// One demand on a new password: a line on the page, which is met or not.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Requirement {
+pub enum PasswordRequirement {
     MinLength(u32),
     MaxLength(u32),
     /// This many of the five kinds of character.
     Kinds(u8),
     /// Neither the account name nor a part of the display name.
     NoNames,
-    AtLeast {
+    #[serde(rename = "at-least")]
+    MinOfKind {
         kind: CharacterKind,
         least: u32,
     },
-    AtMost {
+    #[serde(rename = "at-most")]
+    MaxOfKind {
         kind: CharacterKind,
         most: u32,
     },
@@ -107,18 +109,18 @@ fn kinds(password: &str) -> usize {
     kinds.iter().filter(|kind| password.chars().any(kind)).count()
 }
 
-fn names(owner: &Owner) -> DictionaryRule {
+fn names(owner: &AccountDetails) -> DictionaryRule {
     DictionaryRule { words: owner.names().collect(), anywhere: true, ..DictionaryRule::default() }
 }
 
-fn finds(rule: &DictionaryRule, password: &str, facts: &Facts<'_>) -> bool {
+fn finds(rule: &DictionaryRule, password: &str, facts: &RuleContext<'_>) -> bool {
     let shared = rule.lists.iter().filter_map(|name| facts.lists.get(name));
     std::iter::once(&rule.words).chain(shared).any(|words| words.occur_in(password, rule.matching()))
 }
 
-impl Requirement {
+impl PasswordRequirement {
     #[must_use]
-    pub fn is_met(&self, password: &str, facts: &Facts<'_>) -> bool {
+    pub fn is_met(&self, password: &str, facts: &RuleContext<'_>) -> bool {
         let at_least = |found: usize, least: u32| found >= least as usize;
         let at_most = |found: usize, most: u32| found <= most as usize;
         let read = |case_sensitive: &bool| characters(password, *case_sensitive);
@@ -127,8 +129,8 @@ impl Requirement {
             Self::MaxLength(max) => at_most(password.chars().count(), *max),
             Self::Kinds(least) => at_least(kinds(password), u32::from(*least)),
             Self::NoNames => !finds(&names(facts.owner), password, facts),
-            Self::AtLeast { kind, least } => at_least(kind.count(password), *least),
-            Self::AtMost { kind, most } => at_most(kind.count(password), *most),
+            Self::MinOfKind { kind, least } => at_least(kind.count(password), *least),
+            Self::MaxOfKind { kind, most } => at_most(kind.count(password), *most),
             Self::Different(least) => at_least(patterns::different(read(&true)), *least),
             Self::InARow { most, case_sensitive } => {
                 at_most(patterns::in_a_row(&read(case_sensitive)), *most)
@@ -164,11 +166,11 @@ impl Requirement {
     /// hold: word lists, earlier passwords, and attributes other than the user's names. `owner` is `None` if the page
     /// must not hold these names either.
     #[must_use]
-    pub fn standalone(&self, owner: Option<&Owner>) -> Option<Self> {
+    pub fn standalone(&self, owner: Option<&AccountDetails>) -> Option<Self> {
         match self {
             Self::NoNames => owner.map(|owner| Self::NoWords(names(owner))),
             Self::NoProperties(rule) => {
-                let shown = Attribute::names();
+                let shown = AttributeName::names();
                 let is_shown = rule.attributes.iter().all(|attribute| shown.contains(attribute));
                 owner.filter(|_| is_shown).map(|owner| Self::NoWords(rule.dictionary(owner)))
             }
@@ -186,17 +188,17 @@ impl Requirement {
 impl Rule {
     /// Whether the password meets all of its requirements.
     #[must_use]
-    pub fn accepts(&self, password: &str, facts: &Facts<'_>) -> bool {
+    pub fn accepts(&self, password: &str, facts: &RuleContext<'_>) -> bool {
         self.requirements().iter().all(|requirement| requirement.is_met(password, facts))
     }
 
     /// What it demands of a new password. A page shows one line for each.
     #[must_use]
-    pub fn requirements(&self) -> Vec<Requirement> {
-        use Requirement as R;
+    pub fn requirements(&self) -> Vec<PasswordRequirement> {
+        use PasswordRequirement as R;
         let all = match self {
             Self::Length(LengthRule { min, max }) => {
-                vec![Some(R::MinLength(*min)), (*max < LONGEST).then_some(R::MaxLength(*max))]
+                vec![Some(R::MinLength(*min)), (*max < MAX_PASSWORD_LEN).then_some(R::MaxLength(*max))]
             }
             Self::Complexity(ComplexityRule { min_kinds, forbid_names }) => {
                 vec![Some(R::Kinds(*min_kinds)), forbid_names.then_some(R::NoNames)]
@@ -227,8 +229,9 @@ impl Rule {
 }
 
 impl RequiredRule {
-    fn requirements(&self) -> Vec<Option<Requirement>> {
-        let at_least = |kind, least: Option<u32>| least.map(|least| Requirement::AtLeast { kind, least });
+    fn requirements(&self) -> Vec<Option<PasswordRequirement>> {
+        let at_least =
+            |kind, least: Option<u32>| least.map(|least| PasswordRequirement::MinOfKind { kind, least });
         let listed = (!self.characters.is_empty()).then(|| self.of_characters.unwrap_or(1));
         vec![
             at_least(CharacterKind::Capital, self.capitals),
@@ -237,13 +240,13 @@ impl RequiredRule {
             at_least(CharacterKind::Digit, self.digits),
             at_least(CharacterKind::Other, self.others),
             at_least(CharacterKind::Listed(self.characters.clone()), listed),
-            self.different.map(Requirement::Different),
+            self.different.map(PasswordRequirement::Different),
         ]
     }
 }
 
 impl DisallowedRule {
-    fn requirements(&self) -> Vec<Option<Requirement>> {
+    fn requirements(&self) -> Vec<Option<PasswordRequirement>> {
         let kinds = [
             (self.capitals, CharacterKind::Capital),
             (self.small, CharacterKind::Small),
@@ -254,7 +257,7 @@ impl DisallowedRule {
             (!self.characters.is_empty(), CharacterKind::Listed(self.characters.clone())),
         ];
         let most = self.tolerated;
-        kinds.map(|(is_set, kind)| is_set.then_some(Requirement::AtMost { kind, most })).into()
+        kinds.map(|(is_set, kind)| is_set.then_some(PasswordRequirement::MaxOfKind { kind, most })).into()
     }
 }
 
@@ -265,44 +268,52 @@ mod tests {
 
     #[test]
     fn rules_on_earlier_passwords_refuse_only_what_the_facts_show() {
-        let owner = Owner::default();
+        let owner = AccountDetails::default();
         let lists = WordLists::new();
-        let unknown = Facts::of(&owner, &lists);
-        for requirement in [Requirement::NotSimilar(1), Requirement::NotUsedBefore(5), Requirement::MinAge(1)]
-        {
+        let unknown = RuleContext::of(&owner, &lists);
+        for requirement in [
+            PasswordRequirement::NotSimilar(1),
+            PasswordRequirement::NotUsedBefore(5),
+            PasswordRequirement::MinAge(1),
+        ] {
             assert!(requirement.is_met("Summer-2025", &unknown), "{requirement:?}");
         }
-        let changing = Facts { present: Some("summer-2024"), ..unknown };
-        let similar = |most, new| !Requirement::NotSimilar(most).is_met(new, &changing);
+        let changing = RuleContext { present: Some("summer-2024"), ..unknown };
+        let similar = |most, new| !PasswordRequirement::NotSimilar(most).is_met(new, &changing);
         assert!(similar(9, "Summer-2025") && !similar(10, "Summer-2025"));
         assert!(similar(5, "x-REMMUS") && !similar(7, "x-REMMUS"));
-        let used =
-            |ago| !Requirement::NotUsedBefore(5).is_met("x", &Facts { used_before: Some(ago), ..unknown });
+        let used = |ago| {
+            !PasswordRequirement::NotUsedBefore(5)
+                .is_met("x", &RuleContext { used_before: Some(ago), ..unknown })
+        };
         assert_eq!([1, 5, 6].map(used), [true, true, false]);
         let young = |hours| {
-            !Requirement::MinAge(2).is_met("x", &Facts { age: Some(Duration::from_hours(hours)), ..unknown })
+            !PasswordRequirement::MinAge(2)
+                .is_met("x", &RuleContext { age: Some(Duration::from_hours(hours)), ..unknown })
         };
         assert_eq!([0, 47, 48].map(young), [true, true, false]);
     }
 
     #[test]
     fn a_page_gets_the_users_names_and_no_other_attribute() {
-        let attribute = |name: &str| Attribute::try_from(name.to_owned()).unwrap();
+        let attribute = |name: &str| AttributeName::try_from(name.to_owned()).unwrap();
         let attributes = [(attribute("mail"), vec!["p.dyke@corp.example".to_owned()])].into();
-        let owner = Owner { account: "peter".into(), display_name: "Peter".into(), attributes };
+        let owner = AccountDetails { account: "peter".into(), display_name: "Peter".into(), attributes };
         let rule = |names: &[&str]| {
             let attributes = names.iter().map(|name| attribute(name)).collect();
-            Requirement::NoProperties(PropertiesRule {
+            PasswordRequirement::NoProperties(PropertiesRule {
                 attributes,
                 shortest: 3,
                 reversed: false,
                 substitutions: false,
             })
         };
-        let Some(Requirement::NoWords(shown)) = rule(&["mail"]).standalone(Some(&owner)) else { panic!() };
+        let Some(PasswordRequirement::NoWords(shown)) = rule(&["mail"]).standalone(Some(&owner)) else {
+            panic!()
+        };
         assert_eq!(shown.words.iter().collect::<Vec<_>>(), ["dyke"]);
         assert_eq!(rule(&["mail", "employeeID"]).standalone(Some(&owner)), None);
         assert_eq!(rule(&["mail"]).standalone(None), None);
-        assert_eq!(Requirement::NoNames.standalone(None), None);
+        assert_eq!(PasswordRequirement::NoNames.standalone(None), None);
     }
 }

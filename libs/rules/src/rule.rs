@@ -1,14 +1,14 @@
 //! The rules as administrators set them. Each bound is the tolerance: the most, or the least, that is still accepted.
 
-use crate::facts::{Attribute, Owner};
-use crate::words::{Matching, Words};
+use crate::context::{AccountDetails, AttributeName};
+use crate::words::{MatchOptions, WordList};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-pub use crate::keyboard::Layout;
+pub use crate::keyboard::KeyboardLayout;
 
 /// The most characters of a password in Active Directory (MS-ADTS 3.1.1.3.1.5).
-pub const LONGEST: u32 = 256;
+pub const MAX_PASSWORD_LEN: u32 = 256;
 
 /// One rule with its settings.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -36,7 +36,7 @@ pub enum Rule {
 pub struct LengthRule {
     /// At least 1.
     pub min: u32,
-    /// At most [`LONGEST`].
+    /// At most [`MAX_PASSWORD_LEN`].
     pub max: u32,
 }
 
@@ -52,7 +52,7 @@ pub struct ComplexityRule {
 
 impl ComplexityRule {
     /// What a domain demands when its complexity setting is on.
-    pub const OF_DOMAIN: Self = Self { min_kinds: 3, forbid_names: true };
+    pub const DOMAIN_DEFAULT: Self = Self { min_kinds: 3, forbid_names: true };
 }
 
 /// How many characters of each kind a password needs.
@@ -124,8 +124,8 @@ pub struct KeyboardRule {
     /// The longest allowed line; at least 2.
     pub longest: u32,
     /// The keyboards on which lines count.
-    #[serde(default = "Layout::all")]
-    pub layouts: BTreeSet<Layout>,
+    #[serde(default = "KeyboardLayout::all")]
+    pub layouts: BTreeSet<KeyboardLayout>,
 }
 
 /// Limits on palindromes in a password.
@@ -152,7 +152,7 @@ pub struct SymmetryRule {
 pub struct DictionaryRule {
     /// The words of this rule alone.
     #[serde(with = "crate::words::one_by_one")]
-    pub words: Words,
+    pub words: WordList,
     /// The names of shared word lists.
     pub lists: BTreeSet<String>,
     /// Refuse a password that contains a word anywhere, and not only one that is a word.
@@ -167,9 +167,9 @@ pub struct DictionaryRule {
 }
 
 impl DictionaryRule {
-    pub(crate) fn matching(&self) -> Matching {
+    pub(crate) fn matching(&self) -> MatchOptions {
         let Self { anywhere, beginning, reversed, substitutions, .. } = *self;
-        Matching { anywhere, beginning, reversed, substitutions }
+        MatchOptions { anywhere, beginning, reversed, substitutions }
     }
 }
 
@@ -178,7 +178,7 @@ impl DictionaryRule {
 #[serde(deny_unknown_fields)]
 pub struct PropertiesRule {
     /// Each value is split at characters other than letters and digits: `Peter_US` gives `Peter` and `US`.
-    pub attributes: BTreeSet<Attribute>,
+    pub attributes: BTreeSet<AttributeName>,
     /// Parts with fewer characters than this are ignored.
     pub shortest: u32,
     /// Also find parts that are written backwards.
@@ -192,7 +192,7 @@ pub struct PropertiesRule {
 impl PropertiesRule {
     /// The dictionary of what this user's password must not contain.
     #[must_use]
-    pub fn dictionary(&self, owner: &Owner) -> DictionaryRule {
+    pub fn dictionary(&self, owner: &AccountDetails) -> DictionaryRule {
         let values = self.attributes.iter().flat_map(|attribute| owner.values(attribute));
         let parts = values.flat_map(|value| value.split(|c: char| !passquorum_text::is_in_word(c)));
         let words = parts.filter(|part| part.chars().count() >= self.shortest.max(1) as usize).collect();
@@ -236,13 +236,13 @@ pub struct AgeRule {
     /// The user must change an older password.
     pub most_days: Option<u32>,
     /// Longer passwords may be kept longer than `most_days`.
-    pub by_length: Vec<LongerAge>,
+    pub by_length: Vec<AgeByLength>,
 }
 
 /// Passwords of at least `length` characters may be kept for `days`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct LongerAge {
+pub struct AgeByLength {
     pub length: u32,
     pub days: u32,
 }
@@ -288,7 +288,7 @@ impl Rule {
 }
 
 /// The attributes that these rules read.
-pub fn attributes<'a>(rules: impl IntoIterator<Item = &'a Rule>) -> BTreeSet<Attribute> {
+pub fn attributes<'a>(rules: impl IntoIterator<Item = &'a Rule>) -> BTreeSet<AttributeName> {
     let of_rule = |rule: &'a Rule| match rule {
         Rule::Properties(rule) => Some(&rule.attributes),
         _ => None,
@@ -302,7 +302,7 @@ mod tests {
 
     #[test]
     fn a_longer_password_may_be_kept_longer_and_one_of_unknown_length_may_not() {
-        let by_length = vec![LongerAge { length: 20, days: 730 }, LongerAge { length: 15, days: 365 }];
+        let by_length = vec![AgeByLength { length: 20, days: 730 }, AgeByLength { length: 15, days: 365 }];
         let rule = AgeRule { least_days: None, most_days: Some(90), by_length };
         let days = [None, Some(14), Some(15), Some(19), Some(20)].map(|length| rule.days_for(length));
         assert_eq!(days, [90, 90, 365, 365, 730].map(Some));

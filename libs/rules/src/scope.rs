@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 /// users whose primary group they are.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Scope<N = String> {
+pub enum PolicyScope<N = String> {
     /// The users who are below one of the OUs and in one of the groups. An empty list excludes no user.
     Both { ous: Vec<N>, groups: Vec<N> },
     /// The users who are below one of the OUs or in one of the groups, and in nothing that is denied. This is the scope
@@ -14,7 +14,7 @@ pub enum Scope<N = String> {
     Either { ous: Vec<N>, groups: Vec<N>, denied_ous: Vec<N>, denied_groups: Vec<N> },
 }
 
-impl<N> Scope<N> {
+impl<N> PolicyScope<N> {
     /// Whether it includes a user who belongs to exactly the groups and OUs for which `belongs` is true.
     pub fn includes(&self, belongs: impl Fn(&N) -> bool) -> bool {
         let any = |names: &[N]| names.iter().any(&belongs);
@@ -45,14 +45,14 @@ impl<N> Scope<N> {
 
 /// The policies of one user.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct Choice<P> {
+pub struct SelectedPolicies<P> {
     /// The policy whose rules refuse passwords.
     pub enforced: Option<P>,
     /// The policy that would take its place if it were not in shadow mode. What it would refuse is only recorded.
     pub shadow: Option<P>,
 }
 
-impl<P> Choice<P> {
+impl<P> SelectedPolicies<P> {
     /// Chooses among the policies whose scope includes the user, given in their order. The first one wins, and rules of
     /// several policies are never merged.
     pub fn among(policies: impl IntoIterator<Item = P>, is_shadow: impl Fn(&P) -> bool) -> Self {
@@ -74,7 +74,7 @@ mod tests {
     #[test]
     fn a_password_policy_needs_both_an_ou_and_a_group_unless_it_names_only_one_kind() {
         let included = |ous: &[&'static str], groups: &[&'static str]| {
-            let scope = Scope::Both { ous: ous.to_vec(), groups: groups.to_vec() };
+            let scope = PolicyScope::Both { ous: ous.to_vec(), groups: groups.to_vec() };
             [&[][..], &["ou"], &["group"], &["ou", "group"]]
                 .map(|user| scope.includes(|name| user.contains(name)))
         };
@@ -86,7 +86,7 @@ mod tests {
 
     #[test]
     fn a_management_policy_needs_either_and_denial_wins() {
-        let scope = Scope::Either {
+        let scope = PolicyScope::Either {
             ous: vec!["ou"],
             groups: vec!["group"],
             denied_ous: vec![],
@@ -100,8 +100,8 @@ mod tests {
     #[test]
     fn a_shadow_policy_displaces_no_other_and_counts_only_where_it_would_win() {
         let choice = |policies: &[&'static str]| {
-            let Choice { enforced, shadow } =
-                Choice::among(policies.iter().copied(), |name| name.starts_with('s'));
+            let SelectedPolicies { enforced, shadow } =
+                SelectedPolicies::among(policies.iter().copied(), |name| name.starts_with('s'));
             (enforced, shadow)
         };
         assert_eq!(choice(&["s1", "s2", "a", "b"]), (Some("a"), Some("s1")));

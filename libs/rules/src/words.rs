@@ -11,23 +11,23 @@ use std::sync::{Arc, OnceLock};
 use zeroize::Zeroizing;
 
 /// The shared lists by name.
-pub type WordLists = BTreeMap<String, Words>;
+pub type WordLists = BTreeMap<String, WordList>;
 
 /// Words in lower case, sorted, each once.
 #[derive(Clone, Default)]
-pub struct Words {
+pub struct WordList {
     listed: SortedLines,
     /// How the words with accents or spaces look in a password that was made comparable.
     spellings: Arc<OnceLock<SortedLines>>,
 }
 
-impl PartialEq for Words {
+impl PartialEq for WordList {
     fn eq(&self, other: &Self) -> bool {
         self.listed.0 == other.listed.0
     }
 }
 
-impl Eq for Words {}
+impl Eq for WordList {}
 
 #[derive(Clone, Default)]
 struct SortedLines(Arc<str>);
@@ -48,7 +48,7 @@ fn readings(text: &str) -> impl Iterator<Item = Zeroizing<Vec<char>>> {
 
 /// Which occurrences of a word count.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct Matching {
+pub(crate) struct MatchOptions {
     pub(crate) anywhere: bool,
     pub(crate) beginning: Option<u32>,
     pub(crate) reversed: bool,
@@ -73,7 +73,7 @@ fn stands_for(character: char) -> &'static str {
     }
 }
 
-impl Words {
+impl WordList {
     /// Reads a list as users save it: a word on each line, in any order and case, with any line ends and indentation.
     #[must_use]
     pub fn of_lines(text: &str) -> Self {
@@ -96,7 +96,7 @@ impl Words {
         self.listed.0.is_empty()
     }
 
-    pub(crate) fn occur_in(&self, password: &str, matching: Matching) -> bool {
+    pub(crate) fn occur_in(&self, password: &str, matching: MatchOptions) -> bool {
         if self.is_empty() {
             return false;
         }
@@ -146,7 +146,7 @@ impl SortedLines {
         found
     }
 
-    fn occur_in(&self, characters: &[char], matching: Matching) -> bool {
+    fn occur_in(&self, characters: &[char], matching: MatchOptions) -> bool {
         let mut read = Zeroizing::new(String::with_capacity(characters.len() * 4));
         let starts = if matching.anywhere { characters.len() } else { 1 };
         let mut rests = (0..starts).filter_map(|start| characters.get(start..));
@@ -154,7 +154,7 @@ impl SortedLines {
     }
 
     /// Whether `read`, the start of a word, goes on in `rest` far enough to count.
-    fn continues(&self, read: &mut String, rest: &[char], matching: Matching) -> bool {
+    fn continues(&self, read: &mut String, rest: &[char], matching: MatchOptions) -> bool {
         let Some((&next, rest)) = rest.split_first() else { return false };
         let letters = if matching.substitutions { stands_for(next) } else { "" };
         std::iter::once(next).chain(letters.chars()).any(|reading| {
@@ -171,7 +171,7 @@ impl SortedLines {
     }
 }
 
-impl<'a> FromIterator<&'a str> for Words {
+impl<'a> FromIterator<&'a str> for WordList {
     fn from_iter<I: IntoIterator<Item = &'a str>>(words: I) -> Self {
         let words = words.into_iter().flat_map(|word| word.split('\n')).filter(|word| !word.is_empty());
         let lowered = words.collect::<Vec<_>>().join("\n").to_lowercase();
@@ -179,19 +179,19 @@ impl<'a> FromIterator<&'a str> for Words {
     }
 }
 
-impl fmt::Debug for Words {
+impl fmt::Debug for WordList {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Words({})", self.iter().count())
     }
 }
 
-impl Serialize for Words {
+impl Serialize for WordList {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(self.as_lines())
     }
 }
 
-impl<'de> Deserialize<'de> for Words {
+impl<'de> Deserialize<'de> for WordList {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         String::deserialize(deserializer).map(|text| Self::of_lines(&text))
     }
@@ -199,13 +199,13 @@ impl<'de> Deserialize<'de> for Words {
 
 /// Writes a few words as a list of strings instead of one text.
 pub(crate) mod one_by_one {
-    use super::{Deserialize, Deserializer, Serializer, Words};
+    use super::{Deserialize, Deserializer, Serializer, WordList};
 
-    pub(crate) fn serialize<S: Serializer>(words: &Words, serializer: S) -> Result<S::Ok, S::Error> {
+    pub(crate) fn serialize<S: Serializer>(words: &WordList, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_seq(words.iter().collect::<Vec<_>>())
     }
 
-    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Words, D::Error> {
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<WordList, D::Error> {
         Ok(Vec::<String>::deserialize(deserializer)?.iter().map(String::as_str).collect())
     }
 }
@@ -217,27 +217,28 @@ mod tests {
 
     #[test]
     fn a_list_is_the_same_however_it_was_saved() {
-        let plain = Words::of_lines("summer\nwinter\n");
+        let plain = WordList::of_lines("summer\nwinter\n");
         for saved in ["\u{feff}Winter\r\n\r\n  SUMMER\t\r\nwinter", "winter\rsummer"] {
-            assert_eq!(Words::of_lines(saved), plain, "{saved:?}");
+            assert_eq!(WordList::of_lines(saved), plain, "{saved:?}");
         }
         assert_eq!(plain.as_lines(), "summer\nwinter\n");
     }
 
     #[test]
     fn a_password_of_nothing_but_ambiguous_characters_is_searched_to_its_end() {
-        let words = Words::of_lines(&format!("{}x\n{}x", "i".repeat(49), "l".repeat(49)));
-        let matching = Matching { anywhere: true, beginning: None, reversed: true, substitutions: true };
+        let words = WordList::of_lines(&format!("{}x\n{}x", "i".repeat(49), "l".repeat(49)));
+        let matching = MatchOptions { anywhere: true, beginning: None, reversed: true, substitutions: true };
         assert!(!words.occur_in(&"1".repeat(256), matching));
         assert!(words.occur_in(&format!("{}x", "1".repeat(255)), matching));
     }
 
     #[test]
     fn a_word_is_found_in_any_case_and_spelling() {
-        let words = Words::of_lines(
+        let words = WordList::of_lines(
             "istanbul\nışık\nfußball\nελλάδα\nmu\u{308}nchen\nkoeln\nnew york\nŁódź\nлес\n\u{301}",
         );
-        let has = |password| words.occur_in(password, Matching { anywhere: true, ..Matching::default() });
+        let has =
+            |password| words.occur_in(password, MatchOptions { anywhere: true, ..MatchOptions::default() });
         let typed = "İstanbul IŞIK isik FUSSBALL ΕΛΛΑΔΑ München Muenchen MUNCHEN Köln NewYork LODZ ＩＳＴＡＮＢＵＬ ЛЕ\u{200b}С";
         for password in typed.split(' ').chain(["New\u{a0}York"]) {
             assert!(has(password), "{password}");
@@ -273,8 +274,8 @@ mod tests {
                     .any(|length| typed.windows(length).any(|part| reads_as(part, &word, substitutions)))
             };
             let expected = list.iter().any(|word| has(&forwards, word) || reversed && has(&backwards, word));
-            let words: Words = list.iter().map(String::as_str).collect();
-            let matching = Matching { anywhere, beginning, reversed, substitutions };
+            let words: WordList = list.iter().map(String::as_str).collect();
+            let matching = MatchOptions { anywhere, beginning, reversed, substitutions };
             prop_assert_eq!(words.occur_in(&password, matching), expected);
         }
     }

@@ -1,26 +1,26 @@
 //! Reads certificates in all common forms: PEM, also when an editor or the clipboard has changed it; DER, which Windows
 //! exports; and PKCS#7. Everything else in the file is left out, above all private keys.
 
-use crate::decode::{BYTE_ORDER_MARK, NotText, decode};
+use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, decode};
 use crate::der::{self, FileContent};
 use base64::Engine as _;
 use base64::alphabet::STANDARD;
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 
-const BEGIN: &str = "-----BEGIN ";
-const END: &str = "-----END ";
-const DASHES: &str = "-----";
+const PEM_BEGIN: &str = "-----BEGIN ";
+const PEM_END: &str = "-----END ";
+const PEM_DASHES: &str = "-----";
 /// The last words of the PEM labels of all private keys.
-const KEY: &str = "PRIVATE KEY";
+const PRIVATE_KEY_LABEL: &str = "PRIVATE KEY";
 
-const LENIENT: GeneralPurpose = GeneralPurpose::new(
+const LENIENT_BASE64: GeneralPurpose = GeneralPurpose::new(
     &STANDARD,
     GeneralPurposeConfig::new().with_decode_padding_mode(DecodePaddingMode::Indifferent),
 );
 
 /// Why no certificates could be read from a file.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum NoCertificate {
+pub enum ParseCertificateError {
     /// The file has no certificate.
     #[error("it contains no certificate")]
     None,
@@ -35,7 +35,7 @@ pub enum NoCertificate {
     },
     /// A binary file is damaged or incomplete.
     #[error("the certificate in it is damaged or cut off; export it again")]
-    CutOff,
+    Truncated,
     /// The file is PKCS#12, which needs a password.
     #[error(
         "this is a PKCS#12 file (.pfx, .p12); extract the certificates from it: openssl pkcs12 -in FILE -nokeys -out site.crt, and \
@@ -45,24 +45,24 @@ pub enum NoCertificate {
     KeyStore,
     /// The file is neither text nor one of the binary forms.
     #[error("it contains no certificate in PEM, DER or PKCS#7: {0}")]
-    NotText(#[from] NotText),
+    NotText(#[from] DecodeTextError),
 }
 
 /// The certificates of a file, in their order.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Certificates {
+pub struct CertificateFile {
     /// The certificates in DER. There is at least one.
     pub der: Vec<Vec<u8>>,
     /// Whether a private key was left out.
     pub had_key: bool,
 }
 
-impl Certificates {
+impl CertificateFile {
     /// Reads a file.
     ///
     /// # Errors
     /// When the file has no certificate, or a damaged one.
-    pub fn read(bytes: &[u8]) -> Result<Self, NoCertificate> {
+    pub fn read(bytes: &[u8]) -> Result<Self, ParseCertificateError> {
         let mut found = Self::default();
         let mut is_request = false;
         // A value of this size has a length of several bytes. No text begins with these bytes.
@@ -73,17 +73,17 @@ impl Certificates {
         }
         match (found.der.is_empty(), found.had_key) {
             (false, _) => Ok(found),
-            (true, true) => Err(NoCertificate::Other("a private key")),
-            (true, false) if is_request => Err(NoCertificate::Other("a request for a certificate")),
-            (true, false) => Err(NoCertificate::None),
+            (true, true) => Err(ParseCertificateError::Other("a private key")),
+            (true, false) if is_request => Err(ParseCertificateError::Other("a request for a certificate")),
+            (true, false) => Err(ParseCertificateError::None),
         }
     }
 
     /// Adds the certificates in a text. Returns whether the text also contains certificate requests.
-    fn add_text(&mut self, text: &str) -> Result<bool, NoCertificate> {
-        let mut blocks = Blocks { text, at: 0 };
+    fn add_text(&mut self, text: &str) -> Result<bool, ParseCertificateError> {
+        let mut blocks = PemBlocks { text, at: 0 };
         let mut is_request = false;
-        while let Some(Block { label, body, line }) = blocks.next()? {
+        while let Some(PemBlock { label, body, line }) = blocks.next()? {
             let before = self.der.len();
             match label {
                 // In a `TRUSTED CERTIFICATE`, OpenSSL's trust settings follow the certificate.
@@ -93,10 +93,10 @@ impl Certificates {
                         der::first(&der).filter(|(_, after)| after.is_empty() || label.starts_with('T'));
                     first.map(|(first, _)| self.keep(first)).transpose()?;
                     if self.der.len() == before {
-                        return Err(NoCertificate::Damaged { line });
+                        return Err(ParseCertificateError::Damaged { line });
                     }
                 }
-                label if label.ends_with(KEY) => self.had_key = true,
+                label if label.ends_with(PRIVATE_KEY_LABEL) => self.had_key = true,
                 label => is_request |= label.ends_with("REQUEST"),
             }
         }
@@ -110,22 +110,22 @@ impl Certificates {
     }
 
     /// Adds the certificates in binary data, which may contain several values.
-    fn add(&mut self, bytes: &[u8]) -> Result<(), NoCertificate> {
+    fn add(&mut self, bytes: &[u8]) -> Result<(), ParseCertificateError> {
         let mut left = bytes;
         while !left.trim_ascii().is_empty() {
-            let (first, after) = der::first(left).ok_or(NoCertificate::CutOff)?;
+            let (first, after) = der::first(left).ok_or(ParseCertificateError::Truncated)?;
             self.keep(first)?;
             left = after;
         }
         Ok(())
     }
 
-    fn keep(&mut self, held: FileContent<'_>) -> Result<(), NoCertificate> {
+    fn keep(&mut self, held: FileContent<'_>) -> Result<(), ParseCertificateError> {
         match held {
             FileContent::Certificate(der) => self.der.push(der.to_vec()),
             FileContent::Signed(list) => self.der.extend(list.into_iter().map(<[u8]>::to_vec)),
             FileContent::PrivateKey => self.had_key = true,
-            FileContent::KeyStore => return Err(NoCertificate::KeyStore),
+            FileContent::KeyStore => return Err(ParseCertificateError::KeyStore),
             FileContent::Other => {}
         }
         Ok(())
@@ -136,7 +136,7 @@ impl Certificates {
         let mut pem = String::new();
         for der in &self.der {
             pem.push_str("-----BEGIN CERTIFICATE-----\n");
-            let body = LENIENT.encode(der);
+            let body = LENIENT_BASE64.encode(der);
             let mut left = body.as_str();
             while !left.is_empty() {
                 let (line, after) = left.split_at_checked(64).unwrap_or((left, ""));
@@ -177,8 +177,8 @@ impl Certificates {
 ///
 /// # Errors
 /// When the text has no certificate, or a damaged one.
-pub fn authorities(text: &str) -> Result<String, NoCertificate> {
-    let found = Certificates::read(text.as_bytes())?;
+pub fn authorities(text: &str) -> Result<String, ParseCertificateError> {
+    let found = CertificateFile::read(text.as_bytes())?;
     // The mark before a key may be damaged, so that the key looks like a remark.
     let has_key = found.had_key || holds_key(text);
     Ok(if !has_key && is_plain(text) { text.to_owned() } else { found.to_pem() })
@@ -186,9 +186,9 @@ pub fn authorities(text: &str) -> Result<String, NoCertificate> {
 
 /// Whether the text is plain PEM, so that every library can read all its certificates.
 fn is_plain(text: &str) -> bool {
-    let mut blocks = Blocks { text, at: 0 };
+    let mut blocks = PemBlocks { text, at: 0 };
     let mut only_certificates = true;
-    while let Ok(Some(Block { label, body, .. })) = blocks.next() {
+    while let Ok(Some(PemBlock { label, body, .. })) = blocks.next() {
         only_certificates &= label == "CERTIFICATE" && body.lines().all(|line| line.trim() == line);
     }
     let has_odd_ends = text.replace("\r\n", "\n").contains(['\r', BYTE_ORDER_MARK]);
@@ -198,14 +198,14 @@ fn is_plain(text: &str) -> bool {
 /// Whether a text contains a private key.
 #[must_use]
 pub fn holds_key(text: &str) -> bool {
-    text.contains(&format!("{KEY}{DASHES}"))
+    text.contains(&format!("{PRIVATE_KEY_LABEL}{PEM_DASHES}"))
 }
 
 /// Puts each mark of PEM on its own line, as libraries require, and removes characters that an editor added.
 ///
 /// # Errors
 /// When the bytes are not text.
-pub fn plain_pem(bytes: &[u8]) -> Result<String, NotText> {
+pub fn plain_pem(bytes: &[u8]) -> Result<String, DecodeTextError> {
     Ok(separated(&unescaped(&decode(bytes)?.text)))
 }
 
@@ -217,10 +217,10 @@ fn unescaped(text: &str) -> String {
 fn separated(text: &str) -> String {
     let mut separated = String::with_capacity(text.len().saturating_add(4));
     let mut left = text;
-    while let Some(at) = left.find(BEGIN).into_iter().chain(left.find(END)).min() {
+    while let Some(at) = left.find(PEM_BEGIN).into_iter().chain(left.find(PEM_END)).min() {
         let (before, mark) = left.split_at(at);
-        let label = mark.get(DASHES.len()..).and_then(|after| after.find(DASHES));
-        let end = label.map(|label| label.saturating_add(2 * DASHES.len()));
+        let label = mark.get(PEM_DASHES.len()..).and_then(|after| after.find(PEM_DASHES));
+        let end = label.map(|label| label.saturating_add(2 * PEM_DASHES.len()));
         let Some((mark, after)) = end.and_then(|end| mark.split_at_checked(end)) else { break };
         separated.push_str(before);
         if !separated.is_empty() && !separated.ends_with('\n') {
@@ -237,35 +237,35 @@ fn separated(text: &str) -> String {
 }
 
 /// The content between two marks of PEM.
-struct Block<'a> {
+struct PemBlock<'a> {
     label: &'a str,
     body: &'a str,
     line: usize,
 }
 
-struct Blocks<'a> {
+struct PemBlocks<'a> {
     text: &'a str,
     at: usize,
 }
 
-impl<'a> Blocks<'a> {
-    fn next(&mut self) -> Result<Option<Block<'a>>, NoCertificate> {
+impl<'a> PemBlocks<'a> {
+    fn next(&mut self) -> Result<Option<PemBlock<'a>>, ParseCertificateError> {
         let left = self.text.get(self.at..).unwrap_or_default();
-        let Some(begin) = left.find(BEGIN) else { return Ok(None) };
+        let Some(begin) = left.find(PEM_BEGIN) else { return Ok(None) };
         let before = self.text.get(..self.at.saturating_add(begin)).unwrap_or_default();
         let line = before.matches('\n').count().saturating_add(1);
-        let damaged = || NoCertificate::Damaged { line };
-        let begun = left.get(begin.saturating_add(BEGIN.len())..).unwrap_or_default();
-        let (label, rest) = begun.split_once(DASHES).ok_or_else(damaged)?;
-        let (body, after) = rest.split_once(&format!("{END}{label}{DASHES}")).ok_or_else(damaged)?;
+        let damaged = || ParseCertificateError::Damaged { line };
+        let begun = left.get(begin.saturating_add(PEM_BEGIN.len())..).unwrap_or_default();
+        let (label, rest) = begun.split_once(PEM_DASHES).ok_or_else(damaged)?;
+        let (body, after) = rest.split_once(&format!("{PEM_END}{label}{PEM_DASHES}")).ok_or_else(damaged)?;
         self.at = self.text.len().saturating_sub(after.len());
-        Ok(Some(Block { label, body, line }))
+        Ok(Some(PemBlock { label, body, line }))
     }
 }
 
 fn from_base64(body: &str) -> Option<Vec<u8>> {
     let body: String = body.split_whitespace().collect();
-    LENIENT.decode(body).ok().filter(|der| !der.is_empty())
+    LENIENT_BASE64.decode(body).ok().filter(|der| !der.is_empty())
 }
 
 #[cfg(test)]

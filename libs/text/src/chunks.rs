@@ -8,29 +8,29 @@ use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
 use std::fmt::Display;
 
-const PREFIX: &str = "pqc1";
+const CHUNK_PREFIX: &str = "pqc1";
 /// The most bytes of the document in one value.
-const PIECE: usize = 32 * 1024;
+const MAX_CHUNK_BYTES: usize = 32 * 1024;
 /// The most pieces. A domain controller returns no more than 1500 values at a time.
-const PIECES: usize = 256;
+const MAX_CHUNKS: usize = 256;
 
 /// The document is larger than 8 MiB.
 #[derive(Debug)]
-pub struct TooLarge;
+pub struct DocumentTooLargeError;
 
 /// The values for a document. The fence is one word.
-pub fn split(bytes: &[u8], fence: impl Display) -> Result<Vec<Vec<u8>>, TooLarge> {
-    if bytes.len() <= PIECE {
+pub fn split(bytes: &[u8], fence: impl Display) -> Result<Vec<Vec<u8>>, DocumentTooLargeError> {
+    if bytes.len() <= MAX_CHUNK_BYTES {
         return Ok(vec![bytes.to_vec()]);
     }
     let pieces = pieces(bytes);
-    if pieces.len() > PIECES {
-        return Err(TooLarge);
+    if pieces.len() > MAX_CHUNKS {
+        return Err(DocumentTooLargeError);
     }
     let count = pieces.len();
     let hash = hash(bytes);
     let value = |(place, piece): (usize, &&[u8])| {
-        let mut value = format!("{PREFIX} {fence} {}/{count} {hash} ", place + 1).into_bytes();
+        let mut value = format!("{CHUNK_PREFIX} {fence} {}/{count} {hash} ", place + 1).into_bytes();
         value.extend_from_slice(piece);
         value
     };
@@ -42,8 +42,8 @@ fn pieces(mut bytes: &[u8]) -> Vec<&[u8]> {
     let is_inside = |byte: &u8| byte & 0b1100_0000 == 0b1000_0000;
     let mut pieces = Vec::new();
     while !bytes.is_empty() {
-        let mut end = PIECE.min(bytes.len());
-        while end > PIECE - 4 && bytes.get(end).is_some_and(is_inside) {
+        let mut end = MAX_CHUNK_BYTES.min(bytes.len());
+        while end > MAX_CHUNK_BYTES - 4 && bytes.get(end).is_some_and(is_inside) {
             end -= 1;
         }
         let (piece, rest) = bytes.split_at(end);
@@ -57,7 +57,7 @@ fn pieces(mut bytes: &[u8]) -> Vec<&[u8]> {
 #[must_use]
 pub fn join(values: &[&[u8]]) -> Option<Vec<u8>> {
     let whole = match values {
-        [whole] if !whole.starts_with(PREFIX.as_bytes()) => return Some(whole.to_vec()),
+        [whole] if !whole.starts_with(CHUNK_PREFIX.as_bytes()) => return Some(whole.to_vec()),
         values => values,
     };
     let mut places = BTreeMap::new();
@@ -72,7 +72,7 @@ pub fn join(values: &[&[u8]]) -> Option<Vec<u8>> {
         let place: usize = place.parse().ok()?;
         let count: usize = count.parse().ok()?;
         let of_all = (prefix, fence, count, hash);
-        if prefix != PREFIX.as_bytes() || *common.get_or_insert(of_all) != of_all {
+        if prefix != CHUNK_PREFIX.as_bytes() || *common.get_or_insert(of_all) != of_all {
             return None;
         }
         places.insert(place, parts.next()?);
@@ -134,7 +134,7 @@ mod tests {
 
     #[test]
     fn a_document_that_is_too_large_is_refused() {
-        assert!(split(&vec![b'a'; PIECE * PIECES + 1], FENCE).is_err());
+        assert!(split(&vec![b'a'; MAX_CHUNK_BYTES * MAX_CHUNKS + 1], FENCE).is_err());
     }
 
     proptest! {
@@ -145,7 +145,7 @@ mod tests {
             let document = text.repeat(times).into_bytes();
             let mut values = split(&document, FENCE).unwrap();
             for value in &values {
-                prop_assert!(std::str::from_utf8(value).is_ok() && value.len() <= PIECE + 200);
+                prop_assert!(std::str::from_utf8(value).is_ok() && value.len() <= MAX_CHUNK_BYTES + 200);
             }
             let turn = turn % values.len();
             values.rotate_left(turn);

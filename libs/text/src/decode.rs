@@ -5,7 +5,7 @@ use std::fmt;
 
 /// The encoding of a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Encoding {
+pub enum TextEncoding {
     /// UTF-8, which includes ASCII.
     Utf8,
     /// UTF-16, the encoding of Windows PowerShell and of Notepad's *Unicode*.
@@ -15,7 +15,7 @@ pub enum Encoding {
     Windows1252,
 }
 
-impl fmt::Display for Encoding {
+impl fmt::Display for TextEncoding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Utf8 => "UTF-8",
@@ -27,18 +27,18 @@ impl fmt::Display for Encoding {
 
 /// The text of a file.
 #[derive(Clone, PartialEq, Eq)]
-pub struct Decoded {
+pub struct DecodedText {
     /// The text without byte order marks. Each line ends with `\n`.
     pub text: String,
     /// The encoding that was detected.
-    pub encoding: Encoding,
+    pub encoding: TextEncoding,
 }
 
-impl Decoded {
+impl DecodedText {
     /// What to tell the user if the encoding was only assumed.
     #[must_use]
     pub fn assumption(&self) -> Option<&'static str> {
-        (self.encoding == Encoding::Windows1252).then_some(
+        (self.encoding == TextEncoding::Windows1252).then_some(
             "it is not UTF-8 and was read as Windows-1252; if it has another code page, save it as UTF-8",
         )
     }
@@ -46,10 +46,10 @@ impl Decoded {
 
 /// Why a file is not text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum NotText {
+pub enum DecodeTextError {
     /// The file begins like an archive or compressed data.
     #[error("this is a {0} file; unpack it first")]
-    Packed(&'static str),
+    Archive(&'static str),
     /// The file contains a NUL byte, which text never does.
     #[error("line {line} contains a NUL byte, so this is not a text file; save it as text in UTF-8")]
     Nul {
@@ -65,14 +65,14 @@ pub enum NotText {
     #[error(
         "the given encoding is unknown, or the file has another; name one such as windows-1251, or save the file as UTF-8"
     )]
-    NotAsGiven,
+    EncodingMismatch,
 }
 
 pub(crate) const BYTE_ORDER_MARK: char = '\u{feff}';
 /// The byte order mark in UTF-8.
-pub(crate) const UTF8_MARK: &[u8] = b"\xef\xbb\xbf";
+pub(crate) const UTF8_BOM: &[u8] = b"\xef\xbb\xbf";
 
-const PACKED: [(&[u8], &str); 7] = [
+const ARCHIVE_SIGNATURES: [(&[u8], &str); 7] = [
     (b"\x1f\x8b", "gzip"),
     (b"PK\x03\x04", "ZIP (or Excel)"),
     (b"7z\xbc\xaf\x27\x1c", "7-Zip"),
@@ -83,36 +83,36 @@ const PACKED: [(&[u8], &str); 7] = [
 ];
 
 /// Reads a file as UTF-8 or UTF-16, otherwise as Windows-1252.
-pub fn decode(bytes: &[u8]) -> Result<Decoded, NotText> {
+pub fn decode(bytes: &[u8]) -> Result<DecodedText, DecodeTextError> {
     refuse_packed(bytes)?;
     let (text, encoding) = match utf16(bytes) {
-        Some(text) => (text?, Encoding::Utf16),
+        Some(text) => (text?, TextEncoding::Utf16),
         None => match narrow(bytes) {
             Ok((text, encoding)) => (text.into_owned(), encoding),
-            Err(at) => return Err(NotText::Unknown { line: line_of(bytes, at) }),
+            Err(at) => return Err(DecodeTextError::Unknown { line: line_of(bytes, at) }),
         },
     };
     if let Some(at) = text.find('\0') {
-        return Err(NotText::Nul { line: line_of(text.as_bytes(), at) });
+        return Err(DecodeTextError::Nul { line: line_of(text.as_bytes(), at) });
     }
-    Ok(Decoded { text: with_plain_lines(&text), encoding })
+    Ok(DecodedText { text: with_plain_lines(&text), encoding })
 }
 
 /// Reads a file in the encoding that the user has named, such as `windows-1251`. A byte order mark overrides it.
-pub fn decode_as(bytes: &[u8], label: &str) -> Result<String, NotText> {
+pub fn decode_as(bytes: &[u8], label: &str) -> Result<String, DecodeTextError> {
     refuse_packed(bytes)?;
-    let encoding =
-        encoding_rs::Encoding::for_label_no_replacement(label.as_bytes()).ok_or(NotText::NotAsGiven)?;
+    let encoding = encoding_rs::Encoding::for_label_no_replacement(label.as_bytes())
+        .ok_or(DecodeTextError::EncodingMismatch)?;
     match encoding.decode(bytes) {
         (text, _, false) if !text.contains('\0') => Ok(with_plain_lines(&text)),
-        _ => Err(NotText::NotAsGiven),
+        _ => Err(DecodeTextError::EncodingMismatch),
     }
 }
 
 /// Refuses a file that begins like an archive.
-pub(crate) fn refuse_packed(beginning: &[u8]) -> Result<(), NotText> {
-    let packed = PACKED.iter().find(|(magic, _)| beginning.starts_with(magic));
-    packed.map_or(Ok(()), |(_, name)| Err(NotText::Packed(name)))
+pub(crate) fn refuse_packed(beginning: &[u8]) -> Result<(), DecodeTextError> {
+    let packed = ARCHIVE_SIGNATURES.iter().find(|(magic, _)| beginning.starts_with(magic));
+    packed.map_or(Ok(()), |(_, name)| Err(DecodeTextError::Archive(name)))
 }
 
 /// Whether the text is UTF-16, by a byte order mark or by zeros beside ASCII letters. Returns `true` for little-endian
@@ -126,7 +126,7 @@ pub(crate) fn is_wide(beginning: &[u8]) -> Option<bool> {
 }
 
 /// The text, if it is UTF-16.
-fn utf16(bytes: &[u8]) -> Option<Result<String, NotText>> {
+fn utf16(bytes: &[u8]) -> Option<Result<String, DecodeTextError>> {
     let is_little = is_wide(bytes)?;
     let unit = |pair: &[u8]| match *pair {
         [a, b] if is_little => u16::from_le_bytes([a, b]),
@@ -137,7 +137,7 @@ fn utf16(bytes: &[u8]) -> Option<Result<String, NotText>> {
     let mut line = 1;
     let decoded = char::decode_utf16(bytes.chunks(2).map(unit));
     let text = decoded.map(|character| {
-        let character = character.map_err(|_| NotText::Unknown { line })?;
+        let character = character.map_err(|_| DecodeTextError::Unknown { line })?;
         line += usize::from(character == '\n');
         Ok(character)
     });
@@ -156,17 +156,17 @@ fn half_is_zero(bytes: &[u8]) -> Option<bool> {
 }
 
 /// Reads UTF-8 or Windows-1252. Otherwise returns the position of the invalid byte.
-pub(crate) fn narrow(bytes: &[u8]) -> Result<(Cow<'_, str>, Encoding), usize> {
+pub(crate) fn narrow(bytes: &[u8]) -> Result<(Cow<'_, str>, TextEncoding), usize> {
     if let Ok(text) = std::str::from_utf8(bytes) {
-        return Ok((Cow::Borrowed(text), Encoding::Utf8));
+        return Ok((Cow::Borrowed(text), TextEncoding::Utf8));
     }
     // These five bytes are undefined in Windows-1252.
     match bytes.iter().position(|byte| matches!(byte, 0x81 | 0x8d | 0x8f | 0x90 | 0x9d)) {
         Some(at) => Err(at),
         None => {
-            let bytes = bytes.strip_prefix(UTF8_MARK).unwrap_or(bytes);
+            let bytes = bytes.strip_prefix(UTF8_BOM).unwrap_or(bytes);
             let (text, _) = encoding_rs::WINDOWS_1252.decode_without_bom_handling(bytes);
-            Ok((text, Encoding::Windows1252))
+            Ok((text, TextEncoding::Windows1252))
         }
     }
 }
@@ -191,7 +191,7 @@ fn with_plain_lines(text: &str) -> String {
     plain
 }
 
-impl fmt::Debug for Decoded {
+impl fmt::Debug for DecodedText {
     /// Omits the text, which may be a secret.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Decoded").field("encoding", &self.encoding).finish_non_exhaustive()
@@ -209,7 +209,7 @@ mod tests {
         text.encode_utf16().flat_map(pair).collect()
     }
 
-    fn read(bytes: &[u8]) -> (String, Encoding) {
+    fn read(bytes: &[u8]) -> (String, TextEncoding) {
         let read = decode(bytes).unwrap();
         (read.text, read.encoding)
     }
@@ -220,12 +220,12 @@ mod tests {
             let saved = TEXT.replace('\n', line_end);
             let marked = format!("\u{feff}{saved}");
             let windows = encoding_rs::WINDOWS_1252.encode(&saved).0.into_owned();
-            assert_eq!(read(saved.as_bytes()), (TEXT.to_owned(), Encoding::Utf8));
-            assert_eq!(read(marked.as_bytes()), (TEXT.to_owned(), Encoding::Utf8));
-            assert_eq!(read(&windows), (TEXT.to_owned(), Encoding::Windows1252));
+            assert_eq!(read(saved.as_bytes()), (TEXT.to_owned(), TextEncoding::Utf8));
+            assert_eq!(read(marked.as_bytes()), (TEXT.to_owned(), TextEncoding::Utf8));
+            assert_eq!(read(&windows), (TEXT.to_owned(), TextEncoding::Windows1252));
             for is_little in [true, false] {
                 for text in [&saved, &marked] {
-                    assert_eq!(read(&utf16(text, is_little)), (TEXT.to_owned(), Encoding::Utf16));
+                    assert_eq!(read(&utf16(text, is_little)), (TEXT.to_owned(), TextEncoding::Utf16));
                 }
             }
         }
@@ -238,17 +238,17 @@ mod tests {
 
     #[test]
     fn a_file_that_is_not_text_is_refused_with_its_type_or_the_line() {
-        assert_eq!(decode(b"\x1f\x8b\x08rest").unwrap_err(), NotText::Packed("gzip"));
-        assert_eq!(read(b"BZh is how my passphrase begins").1, Encoding::Utf8);
-        assert_eq!(decode(b"PK\x03\x04rest").unwrap_err(), NotText::Packed("ZIP (or Excel)"));
-        assert_eq!(decode(b"one\ntwo\0three four").unwrap_err(), NotText::Nul { line: 2 });
-        assert_eq!(decode(b"one\ntwo\n\x81").unwrap_err(), NotText::Unknown { line: 3 });
-        assert_eq!(decode(b"\xff\xfea\0\n\0b").unwrap_err(), NotText::Unknown { line: 2 });
+        assert_eq!(decode(b"\x1f\x8b\x08rest").unwrap_err(), DecodeTextError::Archive("gzip"));
+        assert_eq!(read(b"BZh is how my passphrase begins").1, TextEncoding::Utf8);
+        assert_eq!(decode(b"PK\x03\x04rest").unwrap_err(), DecodeTextError::Archive("ZIP (or Excel)"));
+        assert_eq!(decode(b"one\ntwo\0three four").unwrap_err(), DecodeTextError::Nul { line: 2 });
+        assert_eq!(decode(b"one\ntwo\n\x81").unwrap_err(), DecodeTextError::Unknown { line: 3 });
+        assert_eq!(decode(b"\xff\xfea\0\n\0b").unwrap_err(), DecodeTextError::Unknown { line: 2 });
     }
 
     #[test]
     fn an_empty_file_is_text() {
-        assert_eq!(read(b""), (String::new(), Encoding::Utf8));
-        assert_eq!(read(b"\xef\xbb\xbf"), (String::new(), Encoding::Utf8));
+        assert_eq!(read(b""), (String::new(), TextEncoding::Utf8));
+        assert_eq!(read(b"\xef\xbb\xbf"), (String::new(), TextEncoding::Utf8));
     }
 }

@@ -2,22 +2,22 @@
 //! that use a certificate check its signature and dates.
 
 /// How deep values of indefinite length may be nested.
-const DEEPEST: usize = 16;
+const MAX_DEPTH: usize = 16;
 
-const INTEGER: u8 = 0x02;
-const BIT_STRING: u8 = 0x03;
-const OCTET_STRING: u8 = 0x04;
-const OBJECT: u8 = 0x06;
-const SEQUENCE: u8 = 0x30;
-const SET: u8 = 0x31;
+const TAG_INTEGER: u8 = 0x02;
+const TAG_BIT_STRING: u8 = 0x03;
+const TAG_OCTET_STRING: u8 = 0x04;
+const TAG_OID: u8 = 0x06;
+const TAG_SEQUENCE: u8 = 0x30;
+const TAG_SET: u8 = 0x31;
 /// The tag of a part that has the number 0 instead of a type.
-const FIRST: u8 = 0xa0;
+const TAG_CONTEXT_0: u8 = 0xa0;
 
 /// PKCS#7 signed data, 1.2.840.113549.1.7.2.
-const SIGNED_DATA: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x07\x02";
+const SIGNED_DATA_OID: &[u8] = b"\x2a\x86\x48\x86\xf7\x0d\x01\x07\x02";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-struct Value<'a> {
+struct DerValue<'a> {
     tag: u8,
     content: &'a [u8],
     /// The content with tag and length.
@@ -38,14 +38,14 @@ pub(crate) enum FileContent<'a> {
 
 /// The names and the key of a certificate in their encoded form.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Parts<'a> {
+pub(crate) struct CertificateParts<'a> {
     pub(crate) issuer: &'a [u8],
     pub(crate) subject: &'a [u8],
     pub(crate) public_key: &'a [u8],
 }
 
 /// Splits off the next value.
-fn take(input: &[u8], depth: usize) -> Option<(Value<'_>, &[u8])> {
+fn take(input: &[u8], depth: usize) -> Option<(DerValue<'_>, &[u8])> {
     let (tag, rest) = input.split_first()?;
     let (length, rest) = rest.split_first()?;
     // Certificate files have no tags of several bytes.
@@ -70,15 +70,15 @@ fn take(input: &[u8], depth: usize) -> Option<(Value<'_>, &[u8])> {
         }
     };
     let whole = input.get(..input.len().checked_sub(after.len())?)?;
-    Some((Value { tag: *tag, content, whole }, after))
+    Some((DerValue { tag: *tag, content, whole }, after))
 }
 
 /// The values inside a value; `None` if the content is malformed.
-fn inside(content: &[u8]) -> Option<Vec<Value<'_>>> {
+fn inside(content: &[u8]) -> Option<Vec<DerValue<'_>>> {
     let mut values = Vec::new();
     let mut left = content;
     while !left.is_empty() {
-        let (value, after) = take(left, DEEPEST)?;
+        let (value, after) = take(left, MAX_DEPTH)?;
         values.push(value);
         left = after;
     }
@@ -87,65 +87,76 @@ fn inside(content: &[u8]) -> Option<Vec<Value<'_>>> {
 
 /// Classifies the first value, and returns it with the bytes after it. Returns `None` if the value is incomplete.
 pub(crate) fn first(bytes: &[u8]) -> Option<(FileContent<'_>, &[u8])> {
-    let (value, after) = take(bytes, DEEPEST)?;
+    let (value, after) = take(bytes, MAX_DEPTH)?;
     Some((classify(value).unwrap_or(FileContent::Other), after))
 }
 
-fn classify(value: Value<'_>) -> Option<FileContent<'_>> {
-    if value.tag != SEQUENCE {
+fn classify(value: DerValue<'_>) -> Option<FileContent<'_>> {
+    if value.tag != TAG_SEQUENCE {
         return None;
     }
     let values = inside(value.content)?;
     let tags: Vec<u8> = values.iter().map(|value| value.tag).collect();
     match (tags.as_slice(), values.as_slice()) {
         _ if is_certificate(value) => Some(FileContent::Certificate(value.whole)),
-        ([OBJECT, FIRST], [kind, content]) if kind.content == SIGNED_DATA => {
+        ([TAG_OID, TAG_CONTEXT_0], [kind, content]) if kind.content == SIGNED_DATA_OID => {
             Some(FileContent::Signed(certificates(*content)?))
         }
-        ([INTEGER, SEQUENCE, OCTET_STRING, ..] | [INTEGER, INTEGER, INTEGER, ..], _)
-        | ([INTEGER, OCTET_STRING, ..] | [SEQUENCE, OCTET_STRING], _) => Some(FileContent::PrivateKey),
-        ([INTEGER, SEQUENCE, ..], [version, ..]) if version.content == [3] => Some(FileContent::KeyStore),
+        (
+            [TAG_INTEGER, TAG_SEQUENCE, TAG_OCTET_STRING, ..] | [TAG_INTEGER, TAG_INTEGER, TAG_INTEGER, ..],
+            _,
+        )
+        | ([TAG_INTEGER, TAG_OCTET_STRING, ..] | [TAG_SEQUENCE, TAG_OCTET_STRING], _) => {
+            Some(FileContent::PrivateKey)
+        }
+        ([TAG_INTEGER, TAG_SEQUENCE, ..], [version, ..]) if version.content == [3] => {
+            Some(FileContent::KeyStore)
+        }
         _ => None,
     }
 }
 
 /// Whether this is what was signed, with the parts of a certificate, then how, then the signature.
-fn is_certificate(value: Value<'_>) -> bool {
+fn is_certificate(value: DerValue<'_>) -> bool {
     let values = inside(value.content).unwrap_or_default();
     let tags: Vec<u8> = values.iter().map(|value| value.tag).collect();
-    value.tag == SEQUENCE
-        && tags == [SEQUENCE, SEQUENCE, BIT_STRING]
+    value.tag == TAG_SEQUENCE
+        && tags == [TAG_SEQUENCE, TAG_SEQUENCE, TAG_BIT_STRING]
         && values.first().is_some_and(|signed| parts_of(*signed).is_some())
 }
 
 /// The certificates in PKCS#7 signed data.
-fn certificates(content: Value<'_>) -> Option<Vec<&[u8]>> {
-    let (signed, _) = take(content.content, DEEPEST)?;
+fn certificates(content: DerValue<'_>) -> Option<Vec<&[u8]>> {
+    let (signed, _) = take(content.content, MAX_DEPTH)?;
     let values = inside(signed.content)?;
     let [version, digests, ..] = values.as_slice() else { return None };
-    if (version.tag, digests.tag) != (INTEGER, SET) {
+    if (version.tag, digests.tag) != (TAG_INTEGER, TAG_SET) {
         return None;
     }
-    let Some(list) = values.iter().find(|value| value.tag == FIRST) else { return Some(Vec::new()) };
+    let Some(list) = values.iter().find(|value| value.tag == TAG_CONTEXT_0) else { return Some(Vec::new()) };
     let certificates = inside(list.content)?.into_iter().filter(|value| is_certificate(*value));
     Some(certificates.map(|value| value.whole).collect())
 }
 
 /// The parts of a certificate; `None` if these bytes are no certificate.
-pub(crate) fn parts(certificate: &[u8]) -> Option<Parts<'_>> {
-    let (value, _) = take(certificate, DEEPEST)?;
+pub(crate) fn parts(certificate: &[u8]) -> Option<CertificateParts<'_>> {
+    let (value, _) = take(certificate, MAX_DEPTH)?;
     parts_of(*inside(value.content)?.first()?)
 }
 
-fn parts_of(signed: Value<'_>) -> Option<Parts<'_>> {
+fn parts_of(signed: DerValue<'_>) -> Option<CertificateParts<'_>> {
     let values = inside(signed.content)?;
     let values = match values.as_slice() {
         // Certificates of version 1 omit the version.
-        [version, rest @ ..] if version.tag == FIRST => rest,
+        [version, rest @ ..] if version.tag == TAG_CONTEXT_0 => rest,
         all => all,
     };
     let [serial, algorithm, issuer, dates, subject, public_key, ..] = values else { return None };
     let sequences = [algorithm, issuer, dates, subject, public_key];
-    let fits = serial.tag == INTEGER && sequences.iter().all(|value| value.tag == SEQUENCE);
-    fits.then_some(Parts { issuer: issuer.whole, subject: subject.whole, public_key: public_key.whole })
+    let fits = serial.tag == TAG_INTEGER && sequences.iter().all(|value| value.tag == TAG_SEQUENCE);
+    fits.then_some(CertificateParts {
+        issuer: issuer.whole,
+        subject: subject.whole,
+        public_key: public_key.whole,
+    })
 }

@@ -3,24 +3,24 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
-use crate::certificates::{Certificates, authorities, holds_key, plain_pem};
-use crate::decode::{BYTE_ORDER_MARK, Decoded, Encoding, NotText, decode};
+use crate::certificates::{CertificateFile, authorities, holds_key, plain_pem};
+use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, DecodedText, TextEncoding, decode};
 use crate::der;
-use crate::lines::{LONGEST, LineError, Lines};
+use crate::lines::{LineError, LineReader, MAX_LINE_BYTES};
 use std::io::BufReader;
 
 /// A file as text. Decoded again it stays as it is, and read line by line it has the same lines.
 pub fn texts(data: &[u8]) {
     let lines = lines(data);
-    let Ok(Decoded { text, encoding }) = decode(data) else { return };
+    let Ok(DecodedText { text, encoding }) = decode(data) else { return };
     match decode(text.as_bytes()) {
-        Ok(again) => assert!(again.text == text && again.encoding == Encoding::Utf8, "{text:?}"),
+        Ok(again) => assert!(again.text == text && again.encoding == TextEncoding::Utf8, "{text:?}"),
         // The encoding or a byte order mark has hidden that the text begins as an archive does.
-        Err(why) => assert!(matches!(why, NotText::Packed(_)), "{why}"),
+        Err(why) => assert!(matches!(why, DecodeTextError::Archive(_)), "{why}"),
     }
     let lines = lines.expect("a text has lines");
     // A single line may be UTF-8 where the whole file is not, and of a very long one only the beginning is kept.
-    if encoding != Encoding::Windows1252 && data.len() <= LONGEST {
+    if encoding != TextEncoding::Windows1252 && data.len() <= MAX_LINE_BYTES {
         let whole: Vec<&str> = text.split('\n').filter(|line| !line.is_empty()).collect();
         assert_eq!(lines, whole);
     }
@@ -28,7 +28,7 @@ pub fn texts(data: &[u8]) {
 
 /// The lines that are not empty, read through a buffer that is too small for most.
 fn lines(data: &[u8]) -> Result<Vec<String>, LineError> {
-    let mut lines = Lines::new(BufReader::with_capacity(64, data));
+    let mut lines = LineReader::new(BufReader::with_capacity(64, data));
     let mut read = Vec::new();
     while let Some(line) = lines.next_line()? {
         read.push(line.text().unwrap_or_default().replace(BYTE_ORDER_MARK, ""));
@@ -46,9 +46,9 @@ pub fn certificate_files(data: &[u8]) {
         assert!(!holds_key(&kept), "{kept}");
         assert_eq!(authorities(&kept).as_ref(), Ok(&kept));
     }
-    let Ok(found) = Certificates::read(data) else { return };
-    let mut all = Certificates { der: found.der.clone(), had_key: false };
-    assert_eq!(Certificates::read(found.to_pem().as_bytes()).as_ref(), Ok(&all));
+    let Ok(found) = CertificateFile::read(data) else { return };
+    let mut all = CertificateFile { der: found.der.clone(), had_key: false };
+    assert_eq!(CertificateFile::read(found.to_pem().as_bytes()).as_ref(), Ok(&all));
 
     let first = found.der.first().expect("a file without certificates is refused").clone();
     let own = der::parts(&first).expect("a certificate has a public key").public_key;

@@ -1,14 +1,14 @@
 //! Reads files that are too large for memory line by line, by the rules of [`decode`](crate::decode).
 
-use crate::decode::{BYTE_ORDER_MARK, NotText, UTF8_MARK, is_wide, narrow, refuse_packed};
+use crate::decode::{BYTE_ORDER_MARK, DecodeTextError, UTF8_BOM, is_wide, narrow, refuse_packed};
 use std::borrow::Cow;
 use std::io::{self, BufRead};
 
 /// How many bytes of a line are kept. The caller recognises a longer line, which is no normal text, by this length.
-pub(crate) const LONGEST: usize = 64 * 1024;
+pub(crate) const MAX_LINE_BYTES: usize = 64 * 1024;
 
-const RETURN: u16 = 13;
-const FEED: u16 = 10;
+const CARRIAGE_RETURN: u16 = 13;
+const LINE_FEED: u16 = 10;
 
 /// Why the next line cannot be read.
 #[derive(Debug, thiserror::Error)]
@@ -18,14 +18,14 @@ pub enum LineError {
     Io(#[from] io::Error),
     /// The file is not text.
     #[error(transparent)]
-    NotText(#[from] NotText),
+    NotText(#[from] DecodeTextError),
 }
 
 /// A line without its line end and without leading byte order marks.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Line<'a>(&'a [u8]);
+pub struct RawLine<'a>(&'a [u8]);
 
-impl<'a> Line<'a> {
+impl<'a> RawLine<'a> {
     /// The bytes as in the file, but in UTF-8 if the file is UTF-16.
     #[must_use]
     pub fn as_bytes(self) -> &'a [u8] {
@@ -41,7 +41,7 @@ impl<'a> Line<'a> {
 }
 
 /// Reads a file line by line, with only one line in memory.
-pub struct Lines<R> {
+pub struct LineReader<R> {
     input: R,
     line: Vec<u8>,
     number: usize,
@@ -52,7 +52,7 @@ pub struct Lines<R> {
     is_after_return: bool,
 }
 
-impl<R: BufRead> Lines<R> {
+impl<R: BufRead> LineReader<R> {
     pub fn new(input: R) -> Self {
         Self { input, line: Vec::new(), number: 0, bytes: 0, wide: None, is_after_return: false }
     }
@@ -73,7 +73,7 @@ impl<R: BufRead> Lines<R> {
     ///
     /// # Errors
     /// When the file cannot be read, or is not text.
-    pub fn next_line(&mut self) -> Result<Option<Line<'_>>, LineError> {
+    pub fn next_line(&mut self) -> Result<Option<RawLine<'_>>, LineError> {
         if self.number == 0 {
             let beginning = self.input.fill_buf()?;
             refuse_packed(beginning)?;
@@ -89,10 +89,10 @@ impl<R: BufRead> Lines<R> {
         }
         self.number = self.number.saturating_add(1);
         let mut line = self.line.as_slice();
-        while let Some(rest) = line.strip_prefix(UTF8_MARK) {
+        while let Some(rest) = line.strip_prefix(UTF8_BOM) {
             line = rest;
         }
-        Ok(Some(Line(line)))
+        Ok(Some(RawLine(line)))
     }
 
     fn narrow_line(&mut self) -> Result<bool, LineError> {
@@ -107,12 +107,12 @@ impl<R: BufRead> Lines<R> {
             is_there = true;
             let end = memchr::memchr3(b'\n', b'\r', 0, buffer);
             let (part, rest) = buffer.split_at(end.unwrap_or(buffer.len()));
-            let room = LONGEST.saturating_sub(self.line.len());
+            let room = MAX_LINE_BYTES.saturating_sub(self.line.len());
             self.line.extend_from_slice(part.get(..room).unwrap_or(part));
             let length = part.len();
             match rest.first() {
                 None => self.take(length),
-                Some(0) => return Err(NotText::Nul { line: self.number.saturating_add(1) }.into()),
+                Some(0) => return Err(DecodeTextError::Nul { line: self.number.saturating_add(1) }.into()),
                 Some(end) => {
                     self.is_after_return = *end == b'\r';
                     self.take(length.saturating_add(1));
@@ -127,22 +127,22 @@ impl<R: BufRead> Lines<R> {
         let mut units = Vec::new();
         let mut is_there = false;
         while let Some(unit) = self.unit(is_little)? {
-            if std::mem::take(&mut self.is_after_return) && unit == FEED {
+            if std::mem::take(&mut self.is_after_return) && unit == LINE_FEED {
                 continue;
             }
             is_there = true;
             match unit {
-                0 => return Err(NotText::Nul { line }.into()),
-                FEED => break,
-                RETURN => {
+                0 => return Err(DecodeTextError::Nul { line }.into()),
+                LINE_FEED => break,
+                CARRIAGE_RETURN => {
                     self.is_after_return = true;
                     break;
                 }
-                _ if units.len() < LONGEST => units.push(unit),
+                _ if units.len() < MAX_LINE_BYTES => units.push(unit),
                 _ => {}
             }
         }
-        let text = String::from_utf16(&units).map_err(|_| NotText::Unknown { line })?;
+        let text = String::from_utf16(&units).map_err(|_| DecodeTextError::Unknown { line })?;
         self.line.extend_from_slice(text.trim_start_matches(BYTE_ORDER_MARK).as_bytes());
         Ok(is_there)
     }
@@ -195,7 +195,7 @@ mod tests {
 
     /// All lines, read through a buffer that is too small for some of them.
     fn lines(bytes: &[u8]) -> Result<Vec<String>, LineError> {
-        let mut lines = Lines::new(BufReader::with_capacity(64, bytes));
+        let mut lines = LineReader::new(BufReader::with_capacity(64, bytes));
         let mut read = Vec::new();
         while let Some(line) = lines.next_line()? {
             read.push(line.text().unwrap().into_owned());
@@ -241,15 +241,15 @@ mod tests {
             LineError::NotText(why) => why,
             LineError::Io(error) => panic!("{error}"),
         };
-        assert_eq!(why(b"\x1f\x8b\x08"), NotText::Packed("gzip"));
-        assert_eq!(why(b"one\r\ntwo\r\nthr\0ee, and more of it"), NotText::Nul { line: 3 });
-        assert_eq!(why(b"\xff\xfea\0\n\0b"), NotText::Unknown { line: 2 });
+        assert_eq!(why(b"\x1f\x8b\x08"), DecodeTextError::Archive("gzip"));
+        assert_eq!(why(b"one\r\ntwo\r\nthr\0ee, and more of it"), DecodeTextError::Nul { line: 3 });
+        assert_eq!(why(b"\xff\xfea\0\n\0b"), DecodeTextError::Unknown { line: 2 });
     }
 
     #[test]
     fn an_endless_line_does_not_fill_the_memory() {
-        let endless = vec![b'x'; 4 * LONGEST];
-        assert_eq!(lines(&endless).unwrap()[0].len(), LONGEST);
+        let endless = vec![b'x'; 4 * MAX_LINE_BYTES];
+        assert_eq!(lines(&endless).unwrap()[0].len(), MAX_LINE_BYTES);
     }
 
     #[test]

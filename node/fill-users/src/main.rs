@@ -10,11 +10,11 @@ use passquorum_domain::ports::{Consensus as _, Consistency, Vault as _, fresh_uu
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::types::ids::{CredentialId, KeyedHash, RequestId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_factors::totp;
 use passquorum_node::config::file;
 use passquorum_node::host::data_dir::DataDir;
-use passquorum_node::host::env::Env;
+use passquorum_node::host::env::NodeEnv;
 use passquorum_node::keys::keyring::Keyring;
 use passquorum_node::keys::node_keys::{KeyFolder, NodeKeys};
 use passquorum_node::server::compose::{peer_tls, start_cluster};
@@ -25,36 +25,36 @@ use serde_json::{Value, json};
 use std::path::Path;
 use std::sync::Arc;
 
-type Failure = Box<dyn std::error::Error>;
+type BoxError = Box<dyn std::error::Error>;
 
-const USERS_AT_ONCE: usize = 256;
-const EARLIER_PASSWORDS: u32 = 24;
+const CONCURRENT_USERS: usize = 256;
+const PASSWORD_HISTORY_LEN: u32 = 24;
 /// How often a command is proposed. Under this load a node can miss heartbeats.
-const TRIES: usize = 20;
+const MAX_ATTEMPTS: usize = 20;
 
-struct Filler {
+struct UserGenerator {
     cluster: Arc<Cluster>,
     keyring: Keyring,
-    env: Env,
+    env: NodeEnv,
 }
 
 #[tokio::main]
-async fn main() -> Result<(), Failure> {
+async fn main() -> Result<(), BoxError> {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     let [dir, first, last] = arguments.as_slice() else {
         return Err("use: fill-users DIR FIRST LAST".into());
     };
-    let filler = Filler::start(Path::new(dir)).await?;
+    let filler = UserGenerator::start(Path::new(dir)).await?;
     let users = stream::iter(first.parse()?..=last.parse()?).map(Ok);
-    users.try_for_each_concurrent(USERS_AT_ONCE, |user| filler.register(user)).await?;
+    users.try_for_each_concurrent(CONCURRENT_USERS, |user| filler.register(user)).await?;
     filler.cluster.stop().await;
     Ok(())
 }
 
-impl Filler {
-    async fn start(dir: &Path) -> Result<Self, Failure> {
+impl UserGenerator {
+    async fn start(dir: &Path) -> Result<Self, BoxError> {
         let config = file::load(&DataDir::at(dir))?;
-        let env = Env::real()?;
+        let env = NodeEnv::real()?;
         let keys =
             NodeKeys::load(&KeyFolder { path: config.data.keys(), protection: env.protection.clone() })?;
         let cluster = start_cluster(&config, peer_tls(&keys)?, &env).await?;
@@ -66,14 +66,14 @@ impl Filler {
         Ok(Self { cluster, keyring, env })
     }
 
-    async fn register(&self, user: u128) -> Result<(), Failure> {
-        let subject = self.keyring.keyed_hash(Purpose::Subject, &user.to_be_bytes())?;
+    async fn register(&self, user: u128) -> Result<(), BoxError> {
+        let subject = self.keyring.keyed_hash(KeyPurpose::Subject, &user.to_be_bytes())?;
         // A key of P-256, with an id of 32 bytes.
         let passkey = json!({ "id": "A".repeat(43), "key": { "Es256": "A".repeat(87) } });
         for (kind, name, secret, codes) in [
-            (CredentialKind::App, "Work telephone", json!(totp::Key::new(&[7; 32])), 0),
+            (CredentialKind::App, "Work telephone", json!(totp::TotpKey::new(&[7; 32])), 0),
             (CredentialKind::Passkey, "Laptop", passkey, 0),
-            (CredentialKind::RecoveryCodes, "", Value::Null, Credential::CODES),
+            (CredentialKind::RecoveryCodes, "", Value::Null, Credential::RECOVERY_CODE_COUNT),
         ] {
             let id = CredentialId(fresh_uuid(&*self.env.entropy));
             let added = self.env.clock.now();
@@ -86,16 +86,16 @@ impl Filler {
             self.commit(subject, Action::ChangeCredential { subject, by: None, change, mails: Vec::new() })
                 .await?;
         }
-        let newest = random_hashes(EARLIER_PASSWORDS as usize);
-        let keep = EARLIER_PASSWORDS;
+        let newest = random_hashes(PASSWORD_HISTORY_LEN as usize);
+        let keep = PASSWORD_HISTORY_LEN;
         self.commit(subject, Action::RememberPasswords { subject, newest, keep, long: None }).await
     }
 
-    async fn commit(&self, subject: KeyedHash, action: Action) -> Result<(), Failure> {
+    async fn commit(&self, subject: KeyedHash, action: Action) -> Result<(), BoxError> {
         let at = self.env.clock.now();
         let request = RequestId::internal(at, fresh_uuid(&*self.env.entropy));
         let command = Command { request, at, actor: Actor::User(subject), detail: None, action };
-        for _ in 1..TRIES {
+        for _ in 1..MAX_ATTEMPTS {
             if let Ok(outcome) = self.cluster.propose(command.clone()).await {
                 return Ok(outcome.map(drop)?);
             }

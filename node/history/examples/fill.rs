@@ -14,13 +14,18 @@ mod samples;
 
 use async_trait::async_trait;
 use passquorum_domain::config::{HistoryDatabase, PersonalData, RealmConfig, ReportKind};
-use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Offset, Selection};
-use passquorum_domain::state::State;
+use passquorum_domain::ports::history::{
+    CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
+};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_history::{Embedded, Gaps, Keys, Postgres, Server, Store, copy_entries, copy_users, verify};
-use passquorum_reports::{Calendar, Query, ReportSources, Rows, Table};
+use passquorum_history::{
+    EmbeddedStore, GapPolicy, HistoryKeys, HistoryStore, PostgresConnector, PostgresStore, copy_entries,
+    copy_users, verify,
+};
+use passquorum_reports::{Calendar, ReportData, ReportQuery, ReportSources, RowRange};
 use rustls::RootCertStore;
 use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
@@ -48,7 +53,7 @@ async fn timed(what: &str, work: impl Future<Output = Result<u64>>) -> Result<()
 }
 
 /// A store as the reports read it.
-struct Reader<'s>(&'s dyn Store);
+struct Reader<'s>(&'s dyn HistoryStore);
 
 type Read<T> = std::result::Result<T, HistoryError>;
 
@@ -60,22 +65,22 @@ fn readable<T>(result: std::result::Result<T, impl ToString>) -> Read<T> {
 impl History for Reader<'_> {
     async fn read(
         &self,
-        selection: &Selection,
-        before: Option<Offset>,
+        selection: &HistoryFilter,
+        before: Option<HistoryOffset>,
         most: usize,
-    ) -> Read<Vec<(Offset, Entry)>> {
+    ) -> Read<Vec<(HistoryOffset, HistoryEntry)>> {
         readable(self.0.read(selection, before, most).await)
     }
 
-    async fn keep_users(&self, users: Vec<CountedUser>) -> Read<()> {
+    async fn keep_users(&self, users: Vec<CensusUser>) -> Read<()> {
         readable(self.0.keep_users(users).await)
     }
 
-    async fn users(&self) -> Read<Vec<CountedUser>> {
+    async fn users(&self) -> Read<Vec<CensusUser>> {
         readable(self.0.users(None, usize::MAX).await)
     }
 
-    async fn user(&self, subject: KeyedHash) -> Read<Option<CountedUser>> {
+    async fn user(&self, subject: KeyedHash) -> Read<Option<CensusUser>> {
         readable(self.0.user(subject).await)
     }
 
@@ -84,24 +89,24 @@ impl History for Reader<'_> {
     }
 }
 
-async fn make(store: &dyn Store, kind: ReportKind, days: u16, rows: Rows) -> Result<Table> {
+async fn make(store: &dyn HistoryStore, kind: ReportKind, days: u16, rows: RowRange) -> Result<ReportData> {
     let config = RealmConfig::empty();
-    let query = Query::around(kind, Calendar::of(&config).day(END), days);
+    let query = ReportQuery::around(kind, Calendar::of(&config).day(END), days);
     let sources = ReportSources {
         history: &Reader(store),
         sign_in_keys: &|_| Vec::new(),
-        state: &State::default(),
+        state: &RealmState::default(),
         with_questions: None,
     };
     Ok(passquorum_reports::report(sources, &config, &query, rows).await?)
 }
 
-async fn reports(store: &dyn Store) -> Result<()> {
-    const PAGE: Rows = Rows { skip: 0, most: 200 };
+async fn reports(store: &dyn HistoryStore) -> Result<()> {
+    const PAGE: RowRange = RowRange { skip: 0, most: 200 };
     for (kind, days) in [
         (ReportKind::UserActions, 391),
-        (ReportKind::MostHelped, 30),
-        (ReportKind::MostHelped, 391),
+        (ReportKind::TopHelped, 30),
+        (ReportKind::TopHelped, 391),
         (ReportKind::Operators, 391),
     ] {
         let rows = async { Ok(make(store, kind, days, PAGE).await?.rows.len() as u64) };
@@ -111,11 +116,11 @@ async fn reports(store: &dyn Store) -> Result<()> {
 }
 
 /// Files come last, since the process keeps their memory.
-async fn files(stores: &[&dyn Store]) -> Result<()> {
+async fn files(stores: &[&dyn HistoryStore]) -> Result<()> {
     for form in ["CSV", "XLSX"] {
         for store in stores {
             let file = async {
-                let table = make(*store, ReportKind::UserActions, 391, Rows::FILE).await?;
+                let table = make(*store, ReportKind::UserActions, 391, RowRange::FILE).await?;
                 drop(if form == "CSV" { table.to_csv() } else { table.to_xlsx()? });
                 Ok(table.rows.len() as u64)
             };
@@ -125,7 +130,7 @@ async fn files(stores: &[&dyn Store]) -> Result<()> {
     Ok(())
 }
 
-async fn fill(store: &dyn Store, keys: &Keys, count: u64) -> Result<u64> {
+async fn fill(store: &dyn HistoryStore, keys: &HistoryKeys, count: u64) -> Result<u64> {
     let users = count / 10 + 1;
     let mut taken = 0;
     let at = |seq| END.minus(PERIOD).plus(Span(PERIOD.0 / count * seq));
@@ -138,16 +143,16 @@ async fn fill(store: &dyn Store, keys: &Keys, count: u64) -> Result<u64> {
     Ok(taken)
 }
 
-async fn copy(source: &dyn Store, target: &dyn Store) -> Result<u64> {
+async fn copy(source: &dyn HistoryStore, target: &dyn HistoryStore) -> Result<u64> {
     let mut copied = 0;
-    while let Some(taken) = copy_entries(source, target, Gaps::Cross).await? {
+    while let Some(taken) = copy_entries(source, target, GapPolicy::Skip).await? {
         copied += taken;
     }
     copy_users(source, target).await?;
     Ok(copied)
 }
 
-async fn read(store: &dyn Store, selection: Selection) -> Result<u64> {
+async fn read(store: &dyn HistoryStore, selection: HistoryFilter) -> Result<u64> {
     let mut count = 0;
     let mut before = None;
     loop {
@@ -157,15 +162,15 @@ async fn read(store: &dyn Store, selection: Selection) -> Result<u64> {
     }
 }
 
-async fn measure(store: &dyn Store, keys: &Keys) -> Result<()> {
+async fn measure(store: &dyn HistoryStore, keys: &HistoryKeys) -> Result<()> {
     let all =
-        || Selection { from: Timestamp(0), until: Timestamp(u64::MAX), events: Vec::new(), person: None };
+        || HistoryFilter { from: Timestamp(0), until: Timestamp(u64::MAX), events: Vec::new(), person: None };
     timed("read all", read(store, all())).await?;
-    timed("read the last 30 days", read(store, Selection { from: END.minus(Span::days(30)), ..all() }))
+    timed("read the last 30 days", read(store, HistoryFilter { from: END.minus(Span::days(30)), ..all() }))
         .await?;
-    timed("read all resets", read(store, Selection { events: vec!["password.reset"], ..all() })).await?;
-    timed("read one user", read(store, Selection { person: Some(subject(1)), ..all() })).await?;
-    timed("read the operator", read(store, Selection { person: Some(subject(0)), ..all() })).await?;
+    timed("read all resets", read(store, HistoryFilter { events: vec!["password.reset"], ..all() })).await?;
+    timed("read one user", read(store, HistoryFilter { person: Some(subject(1)), ..all() })).await?;
+    timed("read the operator", read(store, HistoryFilter { person: Some(subject(0)), ..all() })).await?;
     timed("list the users", async { Ok(store.users(None, usize::MAX).await?.len() as u64) }).await?;
     timed("verify", async { Ok(verify(store, keys).await?.entries) }).await?;
     reports(store).await
@@ -178,8 +183,8 @@ async fn main() -> Result<()> {
         return Err("use: fill FILE ENTRIES [HOST:PORT DATABASE USER [AUTHORITY.pem]]".into());
     };
     let vault = Arc::new(FixedVault(1));
-    let keys = Keys::new(Arc::clone(&vault) as _);
-    let embedded = Embedded::at(file.into(), keys.clone());
+    let keys = HistoryKeys::new(Arc::clone(&vault) as _);
+    let embedded = EmbeddedStore::at(file.into(), keys.clone());
     println!("{file}");
     timed("fill", fill(&embedded, &keys, count.parse()?)).await?;
     measure(&embedded, &keys).await?;
@@ -197,7 +202,7 @@ async fn main() -> Result<()> {
         authorities: String::new(),
         clear_text: authorities.is_empty(),
     };
-    let postgres = Postgres::new(Server { database, trusted, vault }, PersonalData::Shown);
+    let postgres = PostgresStore::new(PostgresConnector { database, trusted, vault }, PersonalData::Shown);
     println!("{}", postgres.location());
     timed("copy", copy(&embedded, &postgres)).await?;
     measure(&postgres, &keys).await?;

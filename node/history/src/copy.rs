@@ -1,14 +1,14 @@
 //! Copies from one store to another. The target's last entry says where to go on, so a copy can stop at any time.
 
-use crate::store::{Result, Store};
+use crate::store::{HistoryStore, Result};
 
-const ENTRIES: usize = 1_000;
-const USERS: usize = 5_000;
+const ENTRY_BATCH_SIZE: usize = 1_000;
+const USER_BATCH_SIZE: usize = 5_000;
 
 /// What a copy does where the source lacks entries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Gaps {
-    Cross,
+pub enum GapPolicy {
+    Skip,
     /// Another source may have them.
     Stop,
 }
@@ -17,10 +17,14 @@ pub enum Gaps {
 ///
 /// # Errors
 /// One of the stores cannot be used.
-pub async fn copy_entries(source: &dyn Store, target: &dyn Store, gaps: Gaps) -> Result<Option<u64>> {
+pub async fn copy_entries(
+    source: &dyn HistoryStore,
+    target: &dyn HistoryStore,
+    gaps: GapPolicy,
+) -> Result<Option<u64>> {
     let head = target.head().await?;
-    let mut rows = source.following(head.clone(), ENTRIES).await?;
-    if gaps == Gaps::Stop {
+    let mut rows = source.following(head.clone(), ENTRY_BATCH_SIZE).await?;
+    if gaps == GapPolicy::Stop {
         let mut before = head.clone();
         let linked = rows.iter().take_while(|row| row.follows(before.replace(row.head()).as_ref())).count();
         rows.truncate(linked);
@@ -35,10 +39,10 @@ pub async fn copy_entries(source: &dyn Store, target: &dyn Store, gaps: Gaps) ->
 
 /// # Errors
 /// One of the stores cannot be used.
-pub async fn copy_users(source: &dyn Store, target: &dyn Store) -> Result<()> {
+pub async fn copy_users(source: &dyn HistoryStore, target: &dyn HistoryStore) -> Result<()> {
     let mut after = None;
     loop {
-        let users = source.users(after, USERS).await?;
+        let users = source.users(after, USER_BATCH_SIZE).await?;
         let Some(last) = users.last() else { return Ok(()) };
         after = Some(last.subject);
         target.keep_users(users).await?;

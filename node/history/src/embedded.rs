@@ -3,49 +3,51 @@
 mod file;
 mod tables;
 
-use crate::keys::Keys;
-use crate::row::{Head, Row, millis, signed};
-use crate::store::{Result, Store};
+use crate::keys::HistoryKeys;
+use crate::row::{EntryRow, StoreHead, millis, signed};
+use crate::store::{HistoryStore, Result};
 use async_trait::async_trait;
 use file::SqliteError;
-use passquorum_domain::ports::history::{CountedUser, Entry, HistoryError, Offset, Selection};
-use passquorum_domain::ports::history_admin::Extent;
+use passquorum_domain::ports::history::{
+    CensusUser, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
+};
+use passquorum_domain::ports::history_admin::StoreExtent;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use rusqlite::{Connection, params};
 use std::path::PathBuf;
 use std::sync::Arc;
-use tables::Tables;
+use tables::SqliteTables;
 use tokio::sync::Mutex;
 
-pub struct Embedded {
+pub struct EmbeddedStore {
     /// None for a store in memory.
     path: Option<PathBuf>,
-    keys: Keys,
+    keys: HistoryKeys,
     /// Callers wait for it without a thread, so a slow disk takes only one.
     connection: Arc<Mutex<Option<Connection>>>,
 }
 
-impl Embedded {
+impl EmbeddedStore {
     /// The first use creates or opens the file.
     #[must_use]
-    pub fn at(path: PathBuf, keys: Keys) -> Self {
+    pub fn at(path: PathBuf, keys: HistoryKeys) -> Self {
         Self { path: Some(path), keys, connection: Arc::default() }
     }
 
     /// A store without a file. It uses no thread, so that a simulated run can be repeated exactly.
     #[must_use]
-    pub fn in_memory(keys: Keys) -> Self {
+    pub fn in_memory(keys: HistoryKeys) -> Self {
         Self { path: None, keys, connection: Arc::default() }
     }
 
-    /// Like [`Store::append`], for rows that take long to make. Returns how many there were, and how many it appended.
+    /// Like [`HistoryStore::append`], for rows that take long to make. Returns how many there were, and how many it appended.
     ///
     /// # Errors
     /// The rows cannot be made, or the store cannot be written.
-    pub async fn append_made<M>(&self, after: Option<Head>, make: M) -> Result<(usize, u64)>
+    pub async fn append_made<M>(&self, after: Option<StoreHead>, make: M) -> Result<(usize, u64)>
     where
-        M: FnOnce(&Keys) -> Result<Vec<Row>> + Send + 'static,
+        M: FnOnce(&HistoryKeys) -> Result<Vec<EntryRow>> + Send + 'static,
     {
         self.run(move |tables| {
             let rows = make(tables.keys)?;
@@ -66,7 +68,7 @@ impl Embedded {
     async fn run<T, W>(&self, work: W) -> Result<T>
     where
         T: Send + 'static,
-        W: FnOnce(&Tables<'_>) -> std::result::Result<T, SqliteError> + Send + 'static,
+        W: FnOnce(&SqliteTables<'_>) -> std::result::Result<T, SqliteError> + Send + 'static,
     {
         let mut held = Arc::clone(&self.connection).lock_owned().await;
         let path = self.path.clone();
@@ -75,7 +77,7 @@ impl Embedded {
             let path = path.as_deref();
             let open = || path.map_or_else(|| file::in_memory(&keys), |path| file::open(path, &keys));
             let done = held.take().map_or_else(open, Ok).and_then(|connection| {
-                let result = work(&Tables { connection: &connection, keys: &keys, path })?;
+                let result = work(&SqliteTables { connection: &connection, keys: &keys, path })?;
                 *held = Some(connection);
                 Ok(result)
             });
@@ -98,24 +100,24 @@ impl Embedded {
 }
 
 #[async_trait]
-impl Store for Embedded {
+impl HistoryStore for EmbeddedStore {
     fn location(&self) -> String {
         self.path.as_ref().map_or_else(|| "memory".to_owned(), |path| path.display().to_string())
     }
 
-    async fn head(&self) -> Result<Option<Head>> {
-        self.run(|tables| Ok(tables.last()?.as_ref().map(Row::head))).await
+    async fn head(&self) -> Result<Option<StoreHead>> {
+        self.run(|tables| Ok(tables.last()?.as_ref().map(EntryRow::head))).await
     }
 
-    async fn append(&self, after: Option<Head>, rows: Vec<Row>) -> Result<u64> {
+    async fn append(&self, after: Option<StoreHead>, rows: Vec<EntryRow>) -> Result<u64> {
         self.run(move |tables| tables.append(after.as_ref(), &rows)).await
     }
 
-    async fn following(&self, head: Option<Head>, most: usize) -> Result<Vec<Row>> {
+    async fn following(&self, head: Option<StoreHead>, most: usize) -> Result<Vec<EntryRow>> {
         self.run(move |tables| tables.following(head.as_ref(), most)).await
     }
 
-    async fn rows(&self, after: i64, most: usize) -> Result<Vec<Row>> {
+    async fn rows(&self, after: i64, most: usize) -> Result<Vec<EntryRow>> {
         self.run(move |tables| tables.rows(after, most)).await
     }
 
@@ -125,24 +127,24 @@ impl Store for Embedded {
 
     async fn read(
         &self,
-        selection: &Selection,
-        before: Option<Offset>,
+        selection: &HistoryFilter,
+        before: Option<HistoryOffset>,
         most: usize,
-    ) -> Result<Vec<(Offset, Entry)>> {
+    ) -> Result<Vec<(HistoryOffset, HistoryEntry)>> {
         let selection = selection.clone();
         let before = before.map_or(i64::MAX, |place| signed(place.0));
         self.run(move |tables| {
-            let entries = tables.read(&selection, before, most)?.into_iter().map(Row::into_entry);
+            let entries = tables.read(&selection, before, most)?.into_iter().map(EntryRow::into_entry);
             Ok(entries.collect::<Result<_>>()?)
         })
         .await
     }
 
-    async fn keep_users(&self, users: Vec<CountedUser>) -> Result<()> {
+    async fn keep_users(&self, users: Vec<CensusUser>) -> Result<()> {
         self.run(move |tables| tables.keep_users(&users)).await
     }
 
-    async fn users(&self, after: Option<KeyedHash>, most: usize) -> Result<Vec<CountedUser>> {
+    async fn users(&self, after: Option<KeyedHash>, most: usize) -> Result<Vec<CensusUser>> {
         let after = after.map(KeyedHash::to_hex).unwrap_or_default();
         self.run(move |tables| {
             tables.users("WHERE subject > ?1 ORDER BY subject LIMIT ?2", params![after, signed(most)])
@@ -150,7 +152,7 @@ impl Store for Embedded {
         .await
     }
 
-    async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>> {
+    async fn user(&self, subject: KeyedHash) -> Result<Option<CensusUser>> {
         self.run(move |tables| Ok(tables.users("WHERE subject = ?1", [subject.to_hex()])?.pop())).await
     }
 
@@ -162,7 +164,7 @@ impl Store for Embedded {
         self.run(move |tables| tables.expire(millis(before))).await
     }
 
-    async fn extent(&self) -> Result<Extent> {
+    async fn extent(&self) -> Result<StoreExtent> {
         self.run(|tables| tables.extent()).await
     }
 }

@@ -1,28 +1,28 @@
 //! The keyed hashes that protect rows, and the encryption of personal data. All come from the realm's hash key, which
 //! never rotates.
 
-use crate::row::Row;
+use crate::row::EntryRow;
 use crate::store::Result;
 use chacha20poly1305::aead::{Aead as _, Payload};
 use chacha20poly1305::{KeyInit as _, XChaCha20Poly1305, XNonce};
 use passquorum_domain::ports::Vault;
-use passquorum_domain::ports::history::{Entry, HistoryError};
+use passquorum_domain::ports::history::{HistoryEntry, HistoryError};
 use passquorum_domain::ports::history_admin::ChainFindingKind;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use std::sync::Arc;
 
-const NONCE: usize = 24;
+const NONCE_LEN: usize = 24;
 
 #[derive(Clone)]
-pub struct Keys(Arc<dyn Vault>);
+pub struct HistoryKeys(Arc<dyn Vault>);
 
 /// Encrypts notes and users in the embedded store.
-pub(crate) struct Cipher<'k> {
-    keys: &'k Keys,
+pub(crate) struct HistoryCipher<'k> {
+    keys: &'k HistoryKeys,
     cipher: XChaCha20Poly1305,
 }
 
-impl Keys {
+impl HistoryKeys {
     /// The vault need not hold the realm's key yet.
     #[must_use]
     pub fn new(vault: Arc<dyn Vault>) -> Self {
@@ -36,7 +36,7 @@ impl Keys {
             data.extend_from_slice(&(part.len() as u64).to_be_bytes());
             data.extend_from_slice(part);
         }
-        let hash = self.0.keyed_hash(Purpose::History, &data);
+        let hash = self.0.keyed_hash(KeyPurpose::History, &data);
         hash.map(|hash| hash.0).map_err(|error| HistoryError(error.to_string()))
     }
 
@@ -44,21 +44,21 @@ impl Keys {
     ///
     /// # Errors
     /// This node does not hold the realm's key.
-    pub fn row(&self, entry: Entry) -> Result<Row> {
-        let mut row = Row::unsealed(entry);
+    pub fn row(&self, entry: HistoryEntry) -> Result<EntryRow> {
+        let mut row = EntryRow::unsealed(entry);
         row.note_digest = self.note_digest(&row)?;
         row.seal = self.seal(&row)?.to_vec();
         Ok(row)
     }
 
-    fn note_digest(&self, row: &Row) -> Result<Option<Vec<u8>>> {
+    fn note_digest(&self, row: &EntryRow) -> Result<Option<Vec<u8>>> {
         row.note
             .as_ref()
             .map(|note| self.hash(&[b"note", &row.hash, note.as_bytes()]).map(Vec::from))
             .transpose()
     }
 
-    fn seal(&self, row: &Row) -> Result<[u8; 32]> {
+    fn seal(&self, row: &EntryRow) -> Result<[u8; 32]> {
         let present =
             [row.actor_id.is_some(), row.subject.is_some(), row.note_digest.is_some()].map(u8::from);
         self.hash(&[
@@ -79,7 +79,7 @@ impl Keys {
     }
 
     /// Whether the realm wrote this row. Its note may be gone.
-    pub(crate) fn is_authentic(&self, row: &Row) -> Result<bool> {
+    pub(crate) fn is_authentic(&self, row: &EntryRow) -> Result<bool> {
         Ok(row.seal == self.seal(row)? && (row.note.is_none() || self.note_digest(row)? == row.note_digest))
     }
 
@@ -95,20 +95,20 @@ impl Keys {
     }
 
     /// The start mark after this row has expired. A changed row gets none: else a changed time would hide a removal.
-    pub(crate) fn expiry_mark(&self, last: &Row) -> Result<Option<Vec<u8>>> {
+    pub(crate) fn expiry_mark(&self, last: &EntryRow) -> Result<Option<Vec<u8>>> {
         self.is_authentic(last)?.then(|| self.start_mark(ChainFindingKind::Expired, &last.hash)).transpose()
     }
 
-    pub(crate) fn cipher(&self) -> Result<Cipher<'_>> {
-        Ok(Cipher { keys: self, cipher: XChaCha20Poly1305::new(&self.hash(&[b"key"])?.into()) })
+    pub(crate) fn cipher(&self) -> Result<HistoryCipher<'_>> {
+        Ok(HistoryCipher { keys: self, cipher: XChaCha20Poly1305::new(&self.hash(&[b"key"])?.into()) })
     }
 }
 
-impl Cipher<'_> {
+impl HistoryCipher<'_> {
     /// The nonce is a keyed hash of the input, so it repeats only for the same text in the same place.
     pub(crate) fn encrypt(&self, context: &[u8], clear: &[u8]) -> Result<Vec<u8>> {
         let mut stored = self.keys.hash(&[b"nonce", context, clear])?.to_vec();
-        stored.truncate(NONCE);
+        stored.truncate(NONCE_LEN);
         let encrypted =
             self.cipher.encrypt(XNonce::from_slice(&stored), Payload { msg: clear, aad: context });
         stored.extend(encrypted.map_err(|_| HistoryError("a text is too long to encrypt".to_owned()))?);
@@ -116,7 +116,7 @@ impl Cipher<'_> {
     }
 
     pub(crate) fn decrypt(&self, context: &[u8], stored: &[u8]) -> Option<Vec<u8>> {
-        let (nonce, msg) = stored.split_at_checked(NONCE)?;
+        let (nonce, msg) = stored.split_at_checked(NONCE_LEN)?;
         self.cipher.decrypt(XNonce::from_slice(nonce), Payload { msg, aad: context }).ok()
     }
 }

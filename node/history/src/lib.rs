@@ -19,10 +19,10 @@ mod row;
 mod store;
 mod verify;
 
-pub use copy::{Gaps, copy_entries, copy_users};
-pub use embedded::Embedded;
-pub use keys::Keys;
-pub use postgres::{Postgres, Server};
-pub use row::{Head, Row};
-pub use store::Store;
+pub use copy::{GapPolicy, copy_entries, copy_users};
+pub use embedded::EmbeddedStore;
+pub use keys::HistoryKeys;
+pub use postgres::{PostgresConnector, PostgresStore};
+pub use row::{EntryRow, StoreHead};
+pub use store::HistoryStore;
 pub use verify::verify;

@@ -1,45 +1,49 @@
 //! The messages with which a node copies a voter's store. They contain names, so only nodes that hold keys exchange them.
 
-use crate::row::{Head, Row};
-use crate::store::Store;
-use passquorum_domain::ports::history::CountedUser;
+use crate::row::{EntryRow, StoreHead};
+use crate::store::HistoryStore;
+use passquorum_domain::ports::history::CensusUser;
 use passquorum_domain::types::ids::KeyedHash;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 /// An answer ends with the item that passes this size, so that it does not delay proposals on its connection.
-const BYTES: usize = 256 * 1024;
-const ITEMS: usize = 400;
+const RESPONSE_TARGET_BYTES: usize = 256 * 1024;
+const MAX_RESPONSE_ITEMS: usize = 400;
 
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-enum Question {
-    EntriesAfter(Option<Head>),
+enum HistoryCopyRequest {
+    EntriesAfter(Option<StoreHead>),
     UsersAfter(Option<KeyedHash>),
 }
 
 /// Answers a peer's question. Returns `None` if the question or the store cannot be read.
-pub async fn answer(store: &dyn Store, question: &[u8]) -> Option<Vec<u8>> {
+pub async fn answer(store: &dyn HistoryStore, question: &[u8]) -> Option<Vec<u8>> {
     match serde_json::from_slice(question).ok()? {
-        Question::EntriesAfter(head) => lines(&store.following(head, ITEMS).await.ok()?),
-        Question::UsersAfter(subject) => lines(&store.users(subject, ITEMS).await.ok()?),
+        HistoryCopyRequest::EntriesAfter(head) => {
+            lines(&store.following(head, MAX_RESPONSE_ITEMS).await.ok()?)
+        }
+        HistoryCopyRequest::UsersAfter(subject) => {
+            lines(&store.users(subject, MAX_RESPONSE_ITEMS).await.ok()?)
+        }
     }
 }
 
 /// Asks for the rows that a store with this head lacks.
-pub async fn entries<F>(head: Option<Head>, ask: impl FnOnce(Vec<u8>) -> F) -> Option<Vec<Row>>
+pub async fn entries<F>(head: Option<StoreHead>, ask: impl FnOnce(Vec<u8>) -> F) -> Option<Vec<EntryRow>>
 where
     F: Future<Output = Option<Vec<u8>>>,
 {
-    items(&ask(serde_json::to_vec(&Question::EntriesAfter(head)).ok()?).await?)
+    items(&ask(serde_json::to_vec(&HistoryCopyRequest::EntriesAfter(head)).ok()?).await?)
 }
 
 /// Asks for the users after a subject.
-pub async fn users<F>(after: Option<KeyedHash>, ask: impl FnOnce(Vec<u8>) -> F) -> Option<Vec<CountedUser>>
+pub async fn users<F>(after: Option<KeyedHash>, ask: impl FnOnce(Vec<u8>) -> F) -> Option<Vec<CensusUser>>
 where
     F: Future<Output = Option<Vec<u8>>>,
 {
-    items(&ask(serde_json::to_vec(&Question::UsersAfter(after)).ok()?).await?)
+    items(&ask(serde_json::to_vec(&HistoryCopyRequest::UsersAfter(after)).ok()?).await?)
 }
 
 fn lines(items: &[impl Serialize]) -> Option<Vec<u8>> {
@@ -47,7 +51,7 @@ fn lines(items: &[impl Serialize]) -> Option<Vec<u8>> {
     for item in items {
         serde_json::to_writer(&mut written, item).ok()?;
         written.push(b'\n');
-        if written.len() > BYTES {
+        if written.len() > RESPONSE_TARGET_BYTES {
             break;
         }
     }

@@ -1,6 +1,6 @@
 //! An entry as the stores hold it: plain columns that SQL can read.
 
-use passquorum_domain::ports::history::{Entry, HistoryError, Offset};
+use passquorum_domain::ports::history::{HistoryEntry, HistoryError, HistoryOffset};
 use passquorum_domain::ports::history_admin::RecordMark;
 use passquorum_domain::state::audit::{Actor, EventOutcome};
 use passquorum_domain::types::ids::{KeyedHash, NodeId};
@@ -8,17 +8,17 @@ use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
 /// The event that erases its subject's personal data.
-pub(crate) const ERASE: &str = "history.erase";
+pub(crate) const ERASE_EVENT: &str = "history.erase";
 /// The events with which a realm goes on from an earlier record.
-pub(crate) const FORKS: [&str; 2] = ["realm.restore", "realm.recover"];
+pub(crate) const FORK_EVENTS: [&str; 2] = ["realm.restore", "realm.recover"];
 /// A day in milliseconds.
-pub(crate) const DAY: i64 = 86_400_000;
+pub(crate) const MILLIS_PER_DAY: i64 = 86_400_000;
 /// The end of the year 9999. Both databases can hold it.
-const LATEST: i64 = 253_402_300_799_999;
+const MAX_TIMESTAMP_MILLIS: i64 = 253_402_300_799_999;
 
 /// The fields are unchecked, since somebody may have changed them in the store.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Row {
+pub struct EntryRow {
     /// Its place in the store that it was read from.
     pub(crate) place: i64,
     pub(crate) seq: i64,
@@ -40,22 +40,22 @@ pub struct Row {
 
 /// The last entry of a store.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Head {
+pub struct StoreHead {
     pub seq: u64,
     pub at: Timestamp,
     pub hash: Vec<u8>,
 }
 
-impl Head {
+impl StoreHead {
     /// The earliest time of a record that came later. The clocks of nodes differ by less than two minutes.
     pub(crate) fn earliest_successor(&self) -> i64 {
         millis(self.at) - 120_000
     }
 }
 
-impl Row {
+impl EntryRow {
     /// The row of an entry, without its keyed hashes.
-    pub(crate) fn unsealed(entry: Entry) -> Self {
+    pub(crate) fn unsealed(entry: HistoryEntry) -> Self {
         let (actor, actor_id) = match &entry.actor {
             Actor::Realm => ("realm", None),
             Actor::Anonymous => ("anonymous", None),
@@ -84,14 +84,14 @@ impl Row {
         }
     }
 
-    pub(crate) fn into_entry(self) -> Result<(Offset, Entry), HistoryError> {
-        let place = Offset(unsigned(self.place));
+    pub(crate) fn into_entry(self) -> Result<(HistoryOffset, HistoryEntry), HistoryError> {
+        let place = HistoryOffset(unsigned(self.place));
         let seq = self.seq;
         let changed = || HistoryError(format!("entry {seq} was changed; run passquorum history verify"));
         Ok((place, self.parsed().ok_or_else(changed)?))
     }
 
-    fn parsed(self) -> Option<Entry> {
+    fn parsed(self) -> Option<HistoryEntry> {
         let actor = match (self.actor.as_str(), self.actor_id.as_deref()) {
             ("realm", None) => Actor::Realm,
             ("anonymous", None) => Actor::Anonymous,
@@ -107,7 +107,7 @@ impl Row {
             Some(subject) => Some(KeyedHash::from_hex(subject)?),
             None => None,
         };
-        Some(Entry {
+        Some(HistoryEntry {
             seq: unsigned(self.seq),
             at: Timestamp(unsigned(self.at)),
             event: self.event,
@@ -127,21 +127,21 @@ impl Row {
     }
 
     #[must_use]
-    pub fn head(&self) -> Head {
+    pub fn head(&self) -> StoreHead {
         let RecordMark { seq, at } = self.mark();
-        Head { seq, at, hash: self.hash.clone() }
+        StoreHead { seq, at, hash: self.hash.clone() }
     }
 
     /// Whether it comes directly after the head. Without a head, whether it is the realm's first record.
     #[must_use]
-    pub fn follows(&self, head: Option<&Head>) -> bool {
+    pub fn follows(&self, head: Option<&StoreHead>) -> bool {
         head.map_or(self.seq == 1, |head| self.previous == head.hash)
     }
 
     /// The user whose personal data it erases.
     #[must_use]
     pub fn erases(&self) -> Option<&str> {
-        self.subject.as_deref().filter(|_| self.event == ERASE)
+        self.subject.as_deref().filter(|_| self.event == ERASE_EVENT)
     }
 }
 
@@ -159,5 +159,5 @@ pub(crate) fn unsigned(number: i64) -> u64 {
 }
 
 pub(crate) fn millis(at: Timestamp) -> i64 {
-    signed(at.0).min(LATEST)
+    signed(at.0).min(MAX_TIMESTAMP_MILLIS)
 }

@@ -1,36 +1,38 @@
 //! The contract of a store.
 
-use crate::row::{Head, Row};
+use crate::row::{EntryRow, StoreHead};
 use async_trait::async_trait;
-use passquorum_domain::ports::history::{CountedUser, Entry, HistoryError, Offset, Selection};
-use passquorum_domain::ports::history_admin::Extent;
+use passquorum_domain::ports::history::{
+    CensusUser, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
+};
+use passquorum_domain::ports::history_admin::StoreExtent;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 
 pub(crate) type Result<T> = std::result::Result<T, HistoryError>;
 
 /// The version of new tables. A store with an unknown version is left as it is.
-pub(crate) const FORMAT: i64 = 1;
-/// The most entries that one call of [`Store::expire`] removes.
-pub(crate) const EXPIRED_AT_ONCE: i64 = 5_000;
+pub(crate) const SCHEMA_VERSION: i64 = 1;
+/// The most entries that one call of [`HistoryStore::expire`] removes.
+pub(crate) const EXPIRY_BATCH_SIZE: i64 = 5_000;
 
 /// Each call is one transaction, and may be cancelled.
 #[async_trait]
-pub trait Store: Send + Sync {
+pub trait HistoryStore: Send + Sync {
     /// The file, or the server and the database.
     fn location(&self) -> String;
 
-    async fn head(&self) -> Result<Option<Head>>;
+    async fn head(&self) -> Result<Option<StoreHead>>;
 
     /// Appends the rows that the store lacks, and returns how many. It appends none unless the store ends with `after`.
-    async fn append(&self, after: Option<Head>, rows: Vec<Row>) -> Result<u64>;
+    async fn append(&self, after: Option<StoreHead>, rows: Vec<EntryRow>) -> Result<u64>;
 
     /// The rows that another store with this head lacks, oldest first. If this store does not have the head, they begin
     /// with the first later record or with a later restore.
-    async fn following(&self, head: Option<Head>, most: usize) -> Result<Vec<Row>>;
+    async fn following(&self, head: Option<StoreHead>, most: usize) -> Result<Vec<EntryRow>>;
 
     /// The rows after a place, oldest first.
-    async fn rows(&self, after: i64, most: usize) -> Result<Vec<Row>>;
+    async fn rows(&self, after: i64, most: usize) -> Result<Vec<EntryRow>>;
 
     /// The keyed hash that says why the store begins where it does.
     async fn start_mark(&self) -> Result<Option<Vec<u8>>>;
@@ -38,18 +40,18 @@ pub trait Store: Send + Sync {
     /// Entries from before a place, latest first.
     async fn read(
         &self,
-        selection: &Selection,
-        before: Option<Offset>,
+        selection: &HistoryFilter,
+        before: Option<HistoryOffset>,
         most: usize,
-    ) -> Result<Vec<(Offset, Entry)>>;
+    ) -> Result<Vec<(HistoryOffset, HistoryEntry)>>;
 
     /// Stores users, unless the store has a later census of them or has erased them since.
-    async fn keep_users(&self, users: Vec<CountedUser>) -> Result<()>;
+    async fn keep_users(&self, users: Vec<CensusUser>) -> Result<()>;
 
     /// The users after a subject, in the order of their subjects.
-    async fn users(&self, after: Option<KeyedHash>, most: usize) -> Result<Vec<CountedUser>>;
+    async fn users(&self, after: Option<KeyedHash>, most: usize) -> Result<Vec<CensusUser>>;
 
-    async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>>;
+    async fn user(&self, subject: KeyedHash) -> Result<Option<CensusUser>>;
 
     async fn counted_at(&self) -> Result<Option<Timestamp>>;
 
@@ -57,7 +59,7 @@ pub trait Store: Send + Sync {
     /// stays, since it says where to go on.
     async fn expire(&self, before: Timestamp) -> Result<u64>;
 
-    async fn extent(&self) -> Result<Extent>;
+    async fn extent(&self) -> Result<StoreExtent>;
 }
 
 pub(crate) fn other_format(found: i64, newest: i64) -> String {

@@ -1,19 +1,19 @@
 //! Checks every row of a store: its keyed hash, and its link to the row before it.
 
-use crate::keys::Keys;
-use crate::row::{FORKS, Head, Row};
-use crate::store::{Result, Store};
+use crate::keys::HistoryKeys;
+use crate::row::{EntryRow, FORK_EVENTS, StoreHead};
+use crate::store::{HistoryStore, Result};
 use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::ports::history_admin::{ChainFinding, ChainFindingKind, StoreVerification};
 
-const BATCH: usize = 5_000;
-const MOST_FINDINGS: usize = 100;
+const BATCH_SIZE: usize = 5_000;
+const MAX_FINDINGS: usize = 100;
 
-struct Walk {
-    keys: Keys,
+struct ChainVerifier {
+    keys: HistoryKeys,
     start_mark: Option<Vec<u8>>,
     /// The last authentic row.
-    before: Option<Head>,
+    before: Option<StoreHead>,
     /// The hash of the row before, if that row was changed. The next row may follow either.
     changed: Option<Vec<u8>>,
     found: StoreVerification,
@@ -21,13 +21,13 @@ struct Walk {
 
 /// # Errors
 /// The store cannot be read.
-pub async fn verify(store: &dyn Store, keys: &Keys) -> Result<StoreVerification> {
+pub async fn verify(store: &dyn HistoryStore, keys: &HistoryKeys) -> Result<StoreVerification> {
     let found = StoreVerification { location: store.location(), ..StoreVerification::default() };
     let start_mark = store.start_mark().await?;
-    let mut walk = Walk { keys: keys.clone(), start_mark, before: None, changed: None, found };
+    let mut walk = ChainVerifier { keys: keys.clone(), start_mark, before: None, changed: None, found };
     let mut after = i64::MIN;
     loop {
-        let rows = store.rows(after, BATCH).await?;
+        let rows = store.rows(after, BATCH_SIZE).await?;
         let Some(last) = rows.last() else { return Ok(walk.found) };
         after = last.place;
         let checked = tokio::task::spawn_blocking(move || {
@@ -37,8 +37,8 @@ pub async fn verify(store: &dyn Store, keys: &Keys) -> Result<StoreVerification>
     }
 }
 
-impl Walk {
-    fn check(&mut self, row: &Row) -> Result<()> {
+impl ChainVerifier {
+    fn check(&mut self, row: &EntryRow) -> Result<()> {
         self.found.entries += 1;
         if !self.keys.is_authentic(row)? {
             self.changed = Some(row.hash.clone());
@@ -53,22 +53,22 @@ impl Walk {
         Ok(())
     }
 
-    fn why_unlinked(&self, row: &Row) -> Result<ChainFindingKind> {
+    fn why_unlinked(&self, row: &EntryRow) -> Result<ChainFindingKind> {
         let Some(before) = &self.before else {
-            for why in [ChainFindingKind::Begun, ChainFindingKind::Expired] {
+            for why in [ChainFindingKind::Started, ChainFindingKind::Expired] {
                 if self.start_mark == Some(self.keys.start_mark(why, &row.previous)?) {
                     return Ok(why);
                 }
             }
             return Ok(ChainFindingKind::Gap);
         };
-        let goes_back = FORKS.contains(&row.event.as_str()) && row.mark().seq <= before.seq;
+        let goes_back = FORK_EVENTS.contains(&row.event.as_str()) && row.mark().seq <= before.seq;
         Ok(if goes_back { ChainFindingKind::Fork } else { ChainFindingKind::Gap })
     }
 
-    fn note(&mut self, kind: ChainFindingKind, row: &Row) {
+    fn note(&mut self, kind: ChainFindingKind, row: &EntryRow) {
         self.found.faults += u64::from(kind.is_fault());
-        if self.found.findings.len() < MOST_FINDINGS {
+        if self.found.findings.len() < MAX_FINDINGS {
             self.found.findings.push(ChainFinding { kind, seq: row.mark().seq });
         }
     }

@@ -10,5 +10,5 @@ mod portable;
 mod source;
 
 pub(crate) use contents::write;
-pub use contents::{Backup, Manifest, Section};
+pub use contents::{Backup, BackupManifest, SectionDigest};
 pub use source::RealmBackups;

@@ -6,9 +6,9 @@
 mod breach_list;
 mod publish;
 
-pub use breach_list::SharedList;
+pub use breach_list::SharedBreachList;
 
-use crate::keys::authority::has_signed;
+use crate::keys::ca::has_signed;
 use crate::keys::certifier::RealmCertifier;
 use crate::realm::directories::{ControllerDomain, RealmDirectories};
 use futures::future::join_all;
@@ -20,13 +20,13 @@ use passquorum_domain::ports::{
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::controllers::DomainStatus;
-use passquorum_domain::state::{Realm, State};
-use passquorum_domain::types::document::Document;
+use passquorum_domain::state::{Realm, RealmState};
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::ids::{ConnectionId, NodeId, RequestId};
 use passquorum_domain::types::time::Timestamp;
-use passquorum_rules::controller::published::{PURPOSE, Published, RuleSet};
+use passquorum_rules::controller::published::{PublishedRules, RuleSet, SIGNATURE_PURPOSE};
 use passquorum_rules::rule::Rule;
-use publish::{Signer, publish};
+use publish::{RulesSigner, publish};
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
 use std::sync::Arc;
@@ -34,17 +34,17 @@ use std::time::Duration;
 use tokio::sync::watch;
 
 /// The pause between two looks at a domain. With an agent's heartbeat of 20 s, a fault shows within a minute.
-const ROUND: Duration = Duration::from_secs(15);
+const POLL_INTERVAL: Duration = Duration::from_secs(15);
 
-pub struct ControllerWatch {
+pub struct ControllerMonitor {
     pub node: NodeId,
     pub leadership: watch::Receiver<Leadership>,
-    pub states: watch::Receiver<Arc<State>>,
+    pub states: watch::Receiver<Arc<RealmState>>,
     pub reads: Arc<dyn LeaderReads>,
     pub consensus: Arc<dyn Consensus>,
     pub directories: Arc<RealmDirectories>,
     pub certifier: Arc<RealmCertifier>,
-    pub breaches: SharedList,
+    pub breaches: SharedBreachList,
     pub clock: Arc<dyn Clock>,
     pub entropy: Arc<dyn Entropy>,
 }
@@ -55,28 +55,28 @@ struct RealmSigner<'a> {
     realm: &'a Realm,
 }
 
-impl Signer for RealmSigner<'_> {
+impl RulesSigner for RealmSigner<'_> {
     fn sign(&self, text: &str) -> Result<Vec<u8>, String> {
-        self.certifier.sign_text(self.realm, PURPOSE, text).map_err(|error| error.to_string())
+        self.certifier.sign_text(self.realm, SIGNATURE_PURPOSE, text).map_err(|error| error.to_string())
     }
 
     fn has_signed(&self, text: &str, signature: &[u8]) -> bool {
         let authority = CertificateDer::from_pem_slice(self.realm.authority.as_bytes());
-        authority.is_ok_and(|authority| has_signed(&authority, PURPOSE, text, signature))
+        authority.is_ok_and(|authority| has_signed(&authority, SIGNATURE_PURPOSE, text, signature))
     }
 }
 
-fn has_work(state: &State) -> bool {
+fn has_work(state: &RealmState) -> bool {
     let is_wanted = state.config().is_some_and(|config| !config.general.passwords.controllers.is_empty());
     is_wanted || state.controllers().next().is_some()
 }
 
-impl ControllerWatch {
+impl ControllerMonitor {
     /// Runs until the cluster ends. A change of the configuration or of the leader starts a new round at once.
     pub async fn run(self) {
         let mut leadership = self.leadership.clone();
         let mut states = self.states.clone();
-        let revision = |state: &State| state.config().map(|config| config.revision);
+        let revision = |state: &RealmState| state.config().map(|config| config.revision);
         loop {
             let term = leadership.borrow_and_update().term_of(self.node);
             let state = Arc::clone(&states.borrow());
@@ -87,7 +87,7 @@ impl ControllerWatch {
                 if let Some(term) = term_with_work {
                     self.round(term).await;
                 }
-                tokio::time::sleep(ROUND).await;
+                tokio::time::sleep(POLL_INTERVAL).await;
             };
             let edited = async { states.wait_for(|now| revision(now) != seen).await.is_ok() };
             let deposed = async { leadership.wait_for(|now| now.term_of(self.node) != term).await.is_ok() };
@@ -183,7 +183,7 @@ impl ControllerWatch {
         domain: &ControllerDomain,
         rules: &RuleSet,
         last: Option<Timestamp>,
-    ) -> Result<Published, String> {
+    ) -> Result<PublishedRules, String> {
         // Agents take no document that is older than theirs, and the last leader's clock may have been ahead.
         let earliest = self.clock.now().0.max(last.map_or(0, |last| last.0.saturating_add(1)));
         publish(
@@ -226,7 +226,7 @@ impl ControllerWatch {
 
     /// The next round commits it again if this fails.
     async fn commit(&self, connection: ConnectionId, status: Option<DomainStatus>) {
-        let action = Action::RecordControllers { connection, status: status.map(Document) };
+        let action = Action::RecordControllers { connection, status: status.map(JsonDocument) };
         let at = self.clock.now();
         let request = RequestId::internal(at, fresh_uuid(&*self.entropy));
         let command = Command { request, at, actor: Actor::Realm, detail: None, action };

@@ -11,9 +11,11 @@ pub(crate) mod sandbox;
 use crate::config::AllowedCommand;
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::Identifier;
-use passquorum_domain::ports::{Answered, ExtensionError, Extensions, Printed, Ran, ScriptInput};
-use process::{Bounds, Cut};
-use sandbox::Job;
+use passquorum_domain::ports::{
+    ExtensionError, ExtensionOutcome, ExtensionRunner, ScriptInput, ScriptLog, ScriptOutput,
+};
+use process::{ProcessError, ProcessLimits};
+use sandbox::SandboxInput;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -23,14 +25,14 @@ use zeroize::Zeroizing;
 
 /// The limits of a script. The number of its operations is limited too, so the deadline only matters if the engine
 /// hangs. Half of the output is for what the script prints.
-const SCRIPT: Bounds = Bounds { deadline: Duration::from_secs(5), output: 128 * 1024 };
+const SCRIPT_LIMITS: ProcessLimits = ProcessLimits { deadline: Duration::from_secs(5), output: 128 * 1024 };
 /// The limits of a command. The deadline is shorter than the time that a node in the perimeter waits for an answer.
-const COMMAND: Bounds = Bounds { deadline: Duration::from_secs(30), output: 64 * 1024 };
-const SCRIPTS_AT_A_TIME: usize = 8;
-const COMMANDS_AT_A_TIME: u32 = 4;
+const COMMAND_LIMITS: ProcessLimits = ProcessLimits { deadline: Duration::from_secs(30), output: 64 * 1024 };
+const MAX_CONCURRENT_SCRIPTS: usize = 8;
+const MAX_CONCURRENT_COMMANDS: u32 = 4;
 
 pub struct NodeExtensions {
-    /// This program. It runs scripts when it is started with [`sandbox::VERB`].
+    /// This program. It runs scripts when it is started with [`sandbox::SCRIPT_SUBCOMMAND`].
     program: PathBuf,
     allowed: BTreeMap<Identifier, AllowedCommand>,
     scripts: Semaphore,
@@ -41,8 +43,8 @@ impl NodeExtensions {
     /// Runs scripts with `program`, which must be passquorum, and only the commands in `allowed`.
     #[must_use]
     pub fn new(program: PathBuf, allowed: BTreeMap<Identifier, AllowedCommand>) -> Self {
-        let scripts = Semaphore::new(SCRIPTS_AT_A_TIME);
-        let commands = Semaphore::new(COMMANDS_AT_A_TIME as usize);
+        let scripts = Semaphore::new(MAX_CONCURRENT_SCRIPTS);
+        let commands = Semaphore::new(MAX_CONCURRENT_COMMANDS as usize);
         Self { program, allowed, scripts, commands }
     }
 
@@ -54,23 +56,27 @@ impl NodeExtensions {
 
     /// Starts no more commands, and waits for the running ones. Each of them ends by itself or at its deadline.
     pub(crate) async fn finish(&self) {
-        if self.commands.available_permits() < COMMANDS_AT_A_TIME as usize {
-            tracing::info!(within = ?COMMAND.deadline, "waiting for the commands of workflows to finish");
+        if self.commands.available_permits() < MAX_CONCURRENT_COMMANDS as usize {
+            tracing::info!(within = ?COMMAND_LIMITS.deadline, "waiting for the commands of workflows to finish");
         }
         // Whoever waits for all places gets each one as it becomes free, so no new command can start.
-        if let Ok(every_place) = self.commands.acquire_many(COMMANDS_AT_A_TIME).await {
+        if let Ok(every_place) = self.commands.acquire_many(MAX_CONCURRENT_COMMANDS).await {
             every_place.forget();
         }
     }
 
-    async fn run_script(&self, job: &Job<'_>, printed: &mut Printed) -> Result<Answered, ExtensionError> {
+    async fn run_script(
+        &self,
+        job: &SandboxInput<'_>,
+        printed: &mut ScriptLog,
+    ) -> Result<ScriptOutput, ExtensionError> {
         let _room = room(&self.scripts)?;
         let input = Zeroizing::new(serde_json::to_vec(job).map_err(stopped)?);
         let mut command = Command::new(&self.program);
         // Otherwise its allocator reserves a gibibyte, and a script may use only half of that.
-        command.arg(sandbox::VERB).env("MIMALLOC_ARENA_RESERVE", "0");
+        command.arg(sandbox::SCRIPT_SUBCOMMAND).env("MIMALLOC_ARENA_RESERVE", "0");
         // Standard error is dropped: if the engine crashes, its last words may contain data of the user.
-        let (ended, _) = process::run(command, &input, SCRIPT).await;
+        let (ended, _) = process::run(command, &input, SCRIPT_LIMITS).await;
         let ended = ended.map_err(stopped)?;
         if !ended.status.success() {
             return Err(stopped(ended.status));
@@ -85,26 +91,28 @@ impl NodeExtensions {
         &self,
         name: &Identifier,
         told: &ScriptInput,
-        printed: &mut Printed,
-    ) -> Result<Answered, ExtensionError> {
+        printed: &mut ScriptLog,
+    ) -> Result<ScriptOutput, ExtensionError> {
         let allowed = self.allowed.get(name).ok_or_else(|| ExtensionError::NotAllowed(name.clone()))?;
         let _room = room(&self.commands)?;
         let failed = |why: String| ExtensionError::Failed(why);
         let input = Zeroizing::new(serde_json::to_vec(told).map_err(|error| failed(error.to_string()))?);
         let mut command = Command::new(&allowed.program);
         command.args(&allowed.arguments);
-        let (ended, aside) = process::run(command, &input, COMMAND).await;
+        let (ended, aside) = process::run(command, &input, COMMAND_LIMITS).await;
         printed.add(0, &aside);
         let ended = ended.map_err(|cut| match cut {
-            Cut::NotStarted(_) => failed(cut.to_string()),
-            Cut::TooLong | Cut::TooMuch | Cut::Broken(_) => ExtensionError::Unknown(cut.to_string()),
+            ProcessError::Spawn(_) => failed(cut.to_string()),
+            ProcessError::Timeout | ProcessError::OutputTooLarge | ProcessError::Io(_) => {
+                ExtensionError::Unknown(cut.to_string())
+            }
         })?;
         match ended.status.code() {
             // A command runs after the last page, so nothing could show a text from it.
             Some(0) => {
-                Answered::read(&ended.output).filter(|answered| answered.show.is_empty()).ok_or_else(|| {
-                    ExtensionError::Unknown("it finished, but its output cannot be read".to_owned())
-                })
+                ScriptOutput::read(&ended.output).filter(|answered| answered.show.is_empty()).ok_or_else(
+                    || ExtensionError::Unknown("it finished, but its output cannot be read".to_owned()),
+                )
             }
             Some(_) => Err(failed(ended.status.to_string())),
             // A signal ended the process, so nobody knows how far it came.
@@ -122,25 +130,25 @@ fn stopped(why: impl ToString) -> ExtensionError {
 }
 
 #[async_trait]
-impl Extensions for NodeExtensions {
+impl ExtensionRunner for NodeExtensions {
     async fn check(&self, script: &str) -> Result<(), ExtensionError> {
-        self.run_script(&Job::reading(script), &mut Printed::default()).await.map(drop)
+        self.run_script(&SandboxInput::reading(script), &mut ScriptLog::default()).await.map(drop)
     }
 
-    async fn script(&self, script: &str, told: &ScriptInput) -> Ran {
-        let mut printed = Printed::default();
-        let answer = self.run_script(&Job::running(script, told), &mut printed).await;
-        Ran { answer, printed }
+    async fn script(&self, script: &str, told: &ScriptInput) -> ExtensionOutcome {
+        let mut printed = ScriptLog::default();
+        let answer = self.run_script(&SandboxInput::running(script, told), &mut printed).await;
+        ExtensionOutcome { answer, printed }
     }
 
     fn allows(&self, name: &Identifier) -> bool {
         self.allowed.contains_key(name)
     }
 
-    async fn command(&self, name: &Identifier, told: &ScriptInput) -> Ran {
-        let mut printed = Printed::default();
+    async fn command(&self, name: &Identifier, told: &ScriptInput) -> ExtensionOutcome {
+        let mut printed = ScriptLog::default();
         let answer = self.run_command(name, told, &mut printed).await;
-        Ran { answer, printed }
+        ExtensionOutcome { answer, printed }
     }
 }
 
@@ -148,28 +156,28 @@ impl Extensions for NodeExtensions {
 pub struct NoExtensions;
 
 #[async_trait]
-impl Extensions for NoExtensions {
+impl ExtensionRunner for NoExtensions {
     async fn check(&self, _: &str) -> Result<(), ExtensionError> {
         Err(stopped("this node does not run scripts"))
     }
 
-    async fn script(&self, _: &str, _: &ScriptInput) -> Ran {
-        Ran::from(Err(stopped("this node does not run scripts")))
+    async fn script(&self, _: &str, _: &ScriptInput) -> ExtensionOutcome {
+        ExtensionOutcome::from(Err(stopped("this node does not run scripts")))
     }
 
     fn allows(&self, _: &Identifier) -> bool {
         false
     }
 
-    async fn command(&self, name: &Identifier, _: &ScriptInput) -> Ran {
-        Ran::from(Err(ExtensionError::NotAllowed(name.clone())))
+    async fn command(&self, name: &Identifier, _: &ScriptInput) -> ExtensionOutcome {
+        ExtensionOutcome::from(Err(ExtensionError::NotAllowed(name.clone())))
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use passquorum_domain::ports::Phase;
+    use passquorum_domain::ports::ScriptPhase;
     use std::future::ready;
 
     /// The input of a command that ignores it.
@@ -177,7 +185,7 @@ mod tests {
         let user = BTreeMap::new();
         let form = BTreeMap::new();
         let values = BTreeMap::new();
-        ScriptInput { phase: Phase::Executing, time: None, person: None, user, form, values }
+        ScriptInput { phase: ScriptPhase::Executing, time: None, person: None, user, form, values }
     }
 
     #[tokio::test]
@@ -222,7 +230,7 @@ mod tests {
         assert_eq!(extensions.command(&name, &told).await.answer, Err(ExtensionError::Busy));
         let open = async { tokio::fs::write(&gate, "go\n").await.unwrap() };
         let (answered, (), ()) = tokio::join!(running, finish, open);
-        assert_eq!(answered.answer, Ok(Answered::default()));
+        assert_eq!(answered.answer, Ok(ScriptOutput::default()));
         assert_eq!(extensions.command(&name, &told).await.answer, Err(ExtensionError::Busy));
     }
 }

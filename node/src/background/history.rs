@@ -4,18 +4,22 @@
 
 mod admin;
 pub mod fill;
-mod upkeep;
+mod maintenance;
 
 use crate::host::data_dir::DataDir;
 use crate::http::client;
 use async_trait::async_trait;
-use fill::{FillProgress, Filler};
+use fill::{FillProgress, HistoryFiller};
 use passquorum_domain::config::{HistoryDatabase, PersonalData};
-use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Offset, Selection};
+use passquorum_domain::ports::history::{
+    CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
+};
 use passquorum_domain::ports::{Clock, Consensus as _, Vault};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_history::{Embedded, Gaps, Keys, Postgres, Server, Store, copy_entries, peer};
+use passquorum_history::{
+    EmbeddedStore, GapPolicy, HistoryKeys, HistoryStore, PostgresConnector, PostgresStore, copy_entries, peer,
+};
 use passquorum_raft::{Cluster, HistorySource};
 use rustls::RootCertStore;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -25,25 +29,25 @@ use tokio::time::timeout;
 type Result<T> = std::result::Result<T, HistoryError>;
 
 /// How long a reader waits for a store to catch up.
-const CATCH_UP: Duration = Duration::from_secs(10);
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub(crate) struct NodeHistory {
     cluster: Arc<Cluster>,
     vault: Arc<dyn Vault>,
     clock: Arc<dyn Clock>,
-    keys: Keys,
-    embedded: Arc<Embedded>,
-    filler: Filler,
+    keys: HistoryKeys,
+    embedded: Arc<EmbeddedStore>,
+    filler: HistoryFiller,
     /// The realm's database, with the settings that it was opened for.
-    database: Mutex<Option<(HistoryDatabase, PersonalData, Arc<Postgres>)>>,
+    database: Mutex<Option<(HistoryDatabase, PersonalData, Arc<PostgresStore>)>>,
     verifying: tokio::sync::Mutex<()>,
 }
 
 /// The embedded store, as peers read it.
-struct Shared(Arc<Embedded>);
+struct PeerHistoryHandler(Arc<EmbeddedStore>);
 
 #[async_trait]
-impl HistorySource for Shared {
+impl HistorySource for PeerHistoryHandler {
     async fn answer(&self, question: &[u8]) -> Option<Vec<u8>> {
         peer::answer(&*self.0, question).await
     }
@@ -57,16 +61,17 @@ impl NodeHistory {
         clock: Arc<dyn Clock>,
         data: &DataDir,
     ) -> Arc<Self> {
-        let keys = Keys::new(Arc::clone(&vault));
-        let embedded = Arc::new(Embedded::at(data.history(), keys.clone()));
-        cluster.share_history(Arc::new(Shared(Arc::clone(&embedded))));
+        let keys = HistoryKeys::new(Arc::clone(&vault));
+        let embedded = Arc::new(EmbeddedStore::at(data.history(), keys.clone()));
+        cluster.share_history(Arc::new(PeerHistoryHandler(Arc::clone(&embedded))));
         let disk = Some(data.path().to_owned());
-        let filler = Filler::new(Arc::clone(&cluster), Arc::clone(&vault), Arc::clone(&embedded), disk);
+        let filler =
+            HistoryFiller::new(Arc::clone(&cluster), Arc::clone(&vault), Arc::clone(&embedded), disk);
         let (database, verifying) = Default::default();
         Arc::new(Self { cluster, vault, clock, keys, embedded, filler, database, verifying })
     }
 
-    fn open(&self, database: &HistoryDatabase, shown: PersonalData) -> Result<Postgres> {
+    fn open(&self, database: &HistoryDatabase, shown: PersonalData) -> Result<PostgresStore> {
         let trusted = match database.authorities.trim() {
             _ if database.clear_text => Ok(RootCertStore::empty()),
             "" => client::host_authorities(),
@@ -74,14 +79,14 @@ impl NodeHistory {
         };
         let trusted =
             trusted.map_err(|error| HistoryError(format!("PostgreSQL at {}: {error}", database.label())))?;
-        Ok(Postgres::new(
-            Server { database: database.clone(), trusted, vault: Arc::clone(&self.vault) },
+        Ok(PostgresStore::new(
+            PostgresConnector { database: database.clone(), trusted, vault: Arc::clone(&self.vault) },
             shown,
         ))
     }
 
     /// The database that the configuration names.
-    fn database(&self) -> Result<Option<Arc<Postgres>>> {
+    fn database(&self) -> Result<Option<Arc<PostgresStore>>> {
         let state = self.cluster.local();
         let general = state.config().map(|config| &config.general);
         let wanted =
@@ -97,10 +102,10 @@ impl NodeHistory {
     }
 
     /// The store that reports come from.
-    fn store(&self) -> Result<Arc<dyn Store>> {
+    fn store(&self) -> Result<Arc<dyn HistoryStore>> {
         Ok(match self.database()? {
             Some(database) => database,
-            None => Arc::<Embedded>::clone(&self.embedded),
+            None => Arc::<EmbeddedStore>::clone(&self.embedded),
         })
     }
 
@@ -119,28 +124,28 @@ impl NodeHistory {
                 }
             }
         };
-        let is_filled: Result<bool> = timeout(CATCH_UP, filled).await.unwrap_or(Ok(false));
+        let is_filled: Result<bool> = timeout(CATCH_UP_TIMEOUT, filled).await.unwrap_or(Ok(false));
         let copying = || HistoryError("this node is still copying the history from the voters".to_owned());
         is_filled?.then_some(()).ok_or_else(copying)
     }
 
     /// Copies the embedded store's new entries to the database. Only the leader crosses a gap: another node may lack
     /// what the leader has.
-    async fn pass_on(&self, database: &Postgres) -> Result<()> {
-        let gaps = || if self.leads() { Gaps::Cross } else { Gaps::Stop };
+    async fn pass_on(&self, database: &PostgresStore) -> Result<()> {
+        let gaps = || if self.leads() { GapPolicy::Skip } else { GapPolicy::Stop };
         while copy_entries(&*self.embedded, database, gaps()).await?.is_some() {}
         Ok(())
     }
 
     /// Does the same for a reader, who does not wait long.
-    async fn catch_up_database(&self, database: &Postgres) -> Result<()> {
+    async fn catch_up_database(&self, database: &PostgresStore) -> Result<()> {
         let late = |_| {
             Err(HistoryError(format!(
                 "PostgreSQL at {} is slow, or is still being filled",
                 database.location()
             )))
         };
-        timeout(CATCH_UP, self.pass_on(database)).await.unwrap_or_else(late)
+        timeout(CATCH_UP_TIMEOUT, self.pass_on(database)).await.unwrap_or_else(late)
     }
 }
 
@@ -148,10 +153,10 @@ impl NodeHistory {
 impl History for NodeHistory {
     async fn read(
         &self,
-        selection: &Selection,
-        before: Option<Offset>,
+        selection: &HistoryFilter,
+        before: Option<HistoryOffset>,
         most: usize,
-    ) -> Result<Vec<(Offset, Entry)>> {
+    ) -> Result<Vec<(HistoryOffset, HistoryEntry)>> {
         if before.is_none() {
             match (self.catch_up().await, self.database()?) {
                 (filled, None) => filled?,
@@ -164,18 +169,18 @@ impl History for NodeHistory {
         self.store()?.read(selection, before, most).await
     }
 
-    async fn keep_users(&self, users: Vec<CountedUser>) -> Result<()> {
+    async fn keep_users(&self, users: Vec<CensusUser>) -> Result<()> {
         self.filler.check_room()?;
         let Some(database) = self.database()? else { return self.embedded.keep_users(users).await };
         let kept = self.embedded.keep_users(users.clone()).await;
         database.keep_users(users).await.and(kept)
     }
 
-    async fn users(&self) -> Result<Vec<CountedUser>> {
+    async fn users(&self) -> Result<Vec<CensusUser>> {
         self.store()?.users(None, usize::MAX).await
     }
 
-    async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>> {
+    async fn user(&self, subject: KeyedHash) -> Result<Option<CensusUser>> {
         self.store()?.user(subject).await
     }
 

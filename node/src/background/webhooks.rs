@@ -15,21 +15,21 @@ mod message;
 mod syslog;
 
 use crate::config::OutgoingProxy;
-use crate::http::client::{self, SendError, Server, TrustError};
+use crate::http::client::{self, HttpEndpoint, SendError, TrustError};
 use crate::http::services::NetworkServices;
 use crate::keys::keyring::Keyring;
 use http::{StatusCode, header};
-use message::Message;
+use message::WebhookMessage;
 use passquorum_domain::ports::{Clock, Consensus, Entropy, LeaderReads, Leadership, VaultError, fresh_uuid};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::outcome::Rejection;
-use passquorum_domain::state::webhook::{WebhookBatch, WebhookFault, WebhookProgress, WebhookStep};
+use passquorum_domain::state::webhook::{WebhookBatch, WebhookError, WebhookProgress, WebhookStep};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{NodeId, RequestId, WebhookId};
 use passquorum_domain::webhook::{ReceiverUrl, Webhook};
-use passquorum_factors::oauth::{AccessTokens, TokenError};
+use passquorum_factors::oauth::{AccessTokenCache, AccessTokenError};
 use passquorum_sites_engine::profiles::logon_names::LogonNames;
 use rustls::RootCertStore;
 use std::collections::BTreeMap;
@@ -42,7 +42,7 @@ use tokio::time::{sleep, timeout};
 
 /// Records that the webhook does not want are skipped in one step of at least this many. The audit window holds ten
 /// times as many.
-const PASSED_OVER: u64 = 1_000;
+const MIN_SKIPPED_RECORDS: u64 = 1_000;
 
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct WebhookTiming {
@@ -71,12 +71,12 @@ impl Default for WebhookTiming {
 
 impl WebhookTiming {
     /// How long to wait after this many failures in a row, the last one for this reason.
-    fn pause(&self, failures: u32, why: &NotTaken) -> Duration {
+    fn pause(&self, failures: u32, why: &WebhookSendError) -> Duration {
         let doubled = 2_u32.saturating_pow(failures.saturating_sub(1));
         let own = self.first_pause.saturating_mul(doubled).min(self.longest_pause);
         match why {
-            NotTaken::Answered(StatusCode::GONE, _) => self.gone_pause,
-            NotTaken::Answered(_, Some(wanted)) => own.max(*wanted),
+            WebhookSendError::Status(StatusCode::GONE, _) => self.gone_pause,
+            WebhookSendError::Status(_, Some(wanted)) => own.max(*wanted),
             _ => own,
         }
     }
@@ -84,7 +84,7 @@ impl WebhookTiming {
 
 /// Why a batch was not accepted.
 #[derive(Debug, thiserror::Error)]
-enum NotTaken {
+enum WebhookSendError {
     #[error("its secret cannot be decrypted: {0}")]
     Secret(#[from] VaultError),
     #[error("its certificate authorities cannot be used: {0}")]
@@ -92,53 +92,53 @@ enum NotTaken {
     #[error("{0}")]
     Send(#[from] SendError),
     #[error("it did not answer in time")]
-    Silent,
+    Timeout,
     #[error("it answered {0}")]
-    Answered(StatusCode, Option<Duration>),
+    Status(StatusCode, Option<Duration>),
     #[error("two nodes stopped while they sent it this message")]
-    SetAside,
+    Quarantined,
     #[error("it did not confirm the end of the messages: {0}")]
     Unconfirmed(std::io::Error),
     #[error("{0}")]
-    Token(#[from] TokenError),
+    Token(#[from] AccessTokenError),
     #[error("its Authorization header has a character that HTTP does not allow")]
     Header,
 }
 
-impl NotTaken {
+impl WebhookSendError {
     /// What every node learns about the failure.
-    fn fault(&self) -> WebhookFault {
+    fn fault(&self) -> WebhookError {
         match self {
-            Self::Secret(_) | Self::Trust(_) | Self::Header => WebhookFault::Unusable,
-            Self::Token(_) => WebhookFault::NoToken,
-            Self::Send(SendError::Unreachable(_)) => WebhookFault::Unreachable,
-            Self::Send(SendError::Untrusted(_)) => WebhookFault::Untrusted,
-            Self::Send(SendError::Broken(_) | SendError::Panicked(_)) => WebhookFault::Broken,
-            Self::Silent => WebhookFault::Silent,
-            Self::Answered(status, _) => WebhookFault::Answered(status.as_u16()),
-            Self::SetAside => WebhookFault::SetAside,
-            Self::Unconfirmed(_) => WebhookFault::Unconfirmed,
+            Self::Secret(_) | Self::Trust(_) | Self::Header => WebhookError::Unusable,
+            Self::Token(_) => WebhookError::NoToken,
+            Self::Send(SendError::Unreachable(_)) => WebhookError::Unreachable,
+            Self::Send(SendError::Untrusted(_)) => WebhookError::Untrusted,
+            Self::Send(SendError::Http(_) | SendError::Panicked(_)) => WebhookError::Broken,
+            Self::Timeout => WebhookError::Timeout,
+            Self::Status(status, _) => WebhookError::HttpStatus(status.as_u16()),
+            Self::Quarantined => WebhookError::Suspended,
+            Self::Unconfirmed(_) => WebhookError::Unconfirmed,
         }
     }
 }
 
 /// When to send to a webhook again.
-enum Next {
+enum NextSend {
     /// At once: more records are waiting than fit into one batch.
-    More,
+    Immediately,
     /// When there are new records.
-    News,
+    OnNewRecords,
     /// Soon: no quorum has confirmed this leader, or the realm key has not arrived yet.
     Soon,
     /// After a pause: the webhook did not accept the records up to this one.
-    Retry(u64, NotTaken),
+    Retry(u64, WebhookSendError),
 }
 
 /// What the duty needs.
 pub(crate) struct WebhookSender {
     pub(crate) node: NodeId,
     pub(crate) leadership: watch::Receiver<Leadership>,
-    pub(crate) states: watch::Receiver<Arc<State>>,
+    pub(crate) states: watch::Receiver<Arc<RealmState>>,
     pub(crate) reads: Arc<dyn LeaderReads>,
     pub(crate) consensus: Arc<dyn Consensus>,
     pub(crate) keyring: Arc<Keyring>,
@@ -150,26 +150,27 @@ pub(crate) struct WebhookSender {
 }
 
 /// A receiver, with the authorities that may sign its certificate.
-enum Receiver {
+enum WebhookTarget {
     /// A failure drops it with its token, so the next attempt gets a new one.
     Http {
-        server: Server,
+        server: HttpEndpoint,
         authority: String,
         path: String,
-        tokens: AccessTokens,
+        tokens: AccessTokenCache,
     },
     Syslog(SyslogServer),
 }
 
-impl Receiver {
-    fn of(webhook: &Webhook, proxy: Option<&OutgoingProxy>) -> Result<Self, NotTaken> {
+impl WebhookTarget {
+    fn of(webhook: &Webhook, proxy: Option<&OutgoingProxy>) -> Result<Self, WebhookSendError> {
         let host = webhook.url.host();
         let port = webhook.url.port();
         Ok(match &webhook.url {
             ReceiverUrl::Http(url) => {
-                let server = Server::new(host, port, url.is_secure().then(|| trusted(webhook)).transpose()?)?;
+                let server =
+                    HttpEndpoint::new(host, port, url.is_secure().then(|| trusted(webhook)).transpose()?)?;
                 let authority = url.authority().to_owned();
-                let tokens = AccessTokens::default();
+                let tokens = AccessTokenCache::default();
                 Self::Http { server: server.through(proxy), authority, path: url.path(), tokens }
             }
             ReceiverUrl::Syslog(_) => Self::Syslog(SyslogServer::new(host, port, trusted(webhook)?)?),
@@ -185,7 +186,12 @@ fn trusted(webhook: &Webhook) -> Result<RootCertStore, TrustError> {
 }
 
 /// Waits for a pause to end. An edit of the webhook ends it at once, and so does a test after the record `seen`.
-async fn rest(states: &mut watch::Receiver<Arc<State>>, webhook: &Webhook, mut seen: u64, pause: Duration) {
+async fn rest(
+    states: &mut watch::Receiver<Arc<RealmState>>,
+    webhook: &Webhook,
+    mut seen: u64,
+    pause: Duration,
+) {
     let woken = states.wait_for(|state| {
         let after = std::mem::replace(&mut seen, state.totals().audit_seq);
         !configured(state).contains(webhook)
@@ -197,7 +203,7 @@ async fn rest(states: &mut watch::Receiver<Arc<State>>, webhook: &Webhook, mut s
     }
 }
 
-fn configured(state: &State) -> &[Webhook] {
+fn configured(state: &RealmState) -> &[Webhook] {
     state.config().map_or(&[], |config| &config.general.webhooks)
 }
 
@@ -229,7 +235,8 @@ impl WebhookSender {
         // Dropping a set ends what is under way in it.
         let mut errands: BTreeMap<WebhookId, JoinSet<()>> = BTreeMap::new();
         loop {
-            let ids = |state: &State| configured(state).iter().map(|webhook| webhook.id).collect::<Vec<_>>();
+            let ids =
+                |state: &RealmState| configured(state).iter().map(|webhook| webhook.id).collect::<Vec<_>>();
             let present = ids(&states.borrow_and_update());
             errands.retain(|id, _| present.contains(id));
             for id in &present {
@@ -269,9 +276,9 @@ impl WebhookSender {
                 continue;
             };
             match self.advance(term, &webhook, &mut server, until).await {
-                Next::More => (until, failures) = (None, 0),
-                Next::Soon => sleep(self.timing.gathering).await,
-                Next::Retry(end, why) => {
+                NextSend::Immediately => (until, failures) = (None, 0),
+                NextSend::Soon => sleep(self.timing.gathering).await,
+                NextSend::Retry(end, why) => {
                     failures = failures.saturating_add(1);
                     until = Some(end);
                     // The host's trusted authorities may have changed by the next attempt.
@@ -279,8 +286,8 @@ impl WebhookSender {
                     rest(&mut states, &webhook, seen, self.timing.pause(failures, &why)).await;
                 }
                 // New records may have arrived while that batch waited.
-                Next::News if until.is_some() => (until, failures) = (None, 0),
-                Next::News => {
+                NextSend::OnNewRecords if until.is_some() => (until, failures) = (None, 0),
+                NextSend::OnNewRecords => {
                     if states.changed().await.is_err() {
                         return;
                     }
@@ -295,36 +302,36 @@ impl WebhookSender {
         &self,
         term: u64,
         webhook: &Webhook,
-        server: &mut Option<Receiver>,
+        server: &mut Option<WebhookTarget>,
         until: Option<u64>,
-    ) -> Next {
+    ) -> NextSend {
         let read = match self.reads.read_as_leader().await {
             Ok(read) if read.term == term && self.keyring.holds_key() => read,
-            _ => return Next::Soon,
+            _ => return NextSend::Soon,
         };
         if !configured(&read.state).contains(webhook) {
-            return Next::Soon;
+            return NextSend::Soon;
         }
         let (Some(batch), Some(progress), Some(realm)) =
             (read.state.next_for(webhook, until), read.state.webhook(webhook.id), read.state.realm())
         else {
-            return Next::News;
+            return NextSend::OnNewRecords;
         };
         let from = batch.after;
         let to = batch.to;
         if batch.is_empty() {
-            if to.saturating_sub(from) >= PASSED_OVER {
+            if to.saturating_sub(from) >= MIN_SKIPPED_RECORDS {
                 self.move_on(webhook, from, WebhookStep::Skipped { to }).await;
             }
-            return Next::News;
+            return NextSend::OnNewRecords;
         }
         if progress.is_set_aside(self.clock.now()) {
-            self.note_failure(webhook, progress, &NotTaken::SetAside, false).await;
-            return Next::Retry(to, NotTaken::SetAside);
+            self.note_failure(webhook, progress, &WebhookSendError::Quarantined, false).await;
+            return NextSend::Retry(to, WebhookSendError::Quarantined);
         }
         let is_counted = read.state.level() >= FeatureLevel::SEVENTH;
-        if is_counted && !self.move_on(webhook, from, WebhookStep::TakenUp).await {
-            return Next::Soon;
+        if is_counted && !self.move_on(webhook, from, WebhookStep::Started).await {
+            return NextSend::Soon;
         }
         match self.send(webhook, server, &read.state, realm.epoch, &batch).await {
             Ok(()) => {
@@ -332,11 +339,15 @@ impl WebhookSender {
                 if progress.trouble().is_some() {
                     tracing::info!(webhook = webhook.name, "a webhook accepts messages again");
                 }
-                if batch.records.len() == WebhookBatch::MAX_RECORDS { Next::More } else { Next::News }
+                if batch.records.len() == WebhookBatch::MAX_RECORDS {
+                    NextSend::Immediately
+                } else {
+                    NextSend::OnNewRecords
+                }
             }
             Err(why) => {
                 self.note_failure(webhook, progress, &why, is_counted).await;
-                Next::Retry(to, why)
+                NextSend::Retry(to, why)
             }
         }
     }
@@ -344,34 +355,34 @@ impl WebhookSender {
     async fn send(
         &self,
         webhook: &Webhook,
-        server: &mut Option<Receiver>,
-        state: &State,
+        server: &mut Option<WebhookTarget>,
+        state: &RealmState,
         epoch: u32,
         batch: &WebhookBatch<'_>,
-    ) -> Result<(), NotTaken> {
+    ) -> Result<(), WebhookSendError> {
         let server = match server {
             Some(server) => server,
-            None => server.insert(Receiver::of(webhook, self.services.proxy.as_ref())?),
+            None => server.insert(WebhookTarget::of(webhook, self.services.proxy.as_ref())?),
         };
         let body = self.body(state, webhook, batch).await;
         let (server, authority, path, tokens) = match &*server {
-            Receiver::Http { server, authority, path, tokens } => (server, authority, path, tokens),
-            Receiver::Syslog(server) => {
+            WebhookTarget::Http { server, authority, path, tokens } => (server, authority, path, tokens),
+            WebhookTarget::Syslog(server) => {
                 return timeout(self.timing.patience, server.send(&body.bytes))
                     .await
-                    .map_err(|_| NotTaken::Silent)?;
+                    .map_err(|_| WebhookSendError::Timeout)?;
             }
         };
-        let message = Message::new(webhook, epoch, batch, body);
+        let message = WebhookMessage::new(webhook, epoch, batch, body);
         let authorization = self.authorization(webhook, tokens).await?;
         let mut headers = message.headers(webhook, &self.keyring, self.clock.now())?;
         headers.extend(authorization.map(|value| (header::AUTHORIZATION, value)));
         let posted = server.post(authority, path, headers, message.into_body());
-        let answer = timeout(self.timing.patience, posted).await.map_err(|_| NotTaken::Silent)??;
+        let answer = timeout(self.timing.patience, posted).await.map_err(|_| WebhookSendError::Timeout)??;
         if answer.status().is_success() {
             return Ok(());
         }
-        Err(NotTaken::Answered(answer.status(), answer.retry_after()))
+        Err(WebhookSendError::Status(answer.status(), answer.retry_after()))
     }
 
     /// Records the failure for every node. If it is already known, a further record is needed only where the batch
@@ -380,7 +391,7 @@ impl WebhookSender {
         &self,
         webhook: &Webhook,
         progress: &WebhookProgress,
-        why: &NotTaken,
+        why: &WebhookSendError,
         is_counted: bool,
     ) {
         let fault = why.fault();

@@ -3,24 +3,24 @@
 //!
 //! Before the file gets its final name, a sample of the list is looked up in it, as nodes will do.
 
-mod line_form;
+mod line_format;
 pub(super) mod words;
 
 use super::BreachFile;
-use passquorum_rules::breaches::{HEAD, Head, PasswordHash};
-use passquorum_text::{Line, LineError, Lines, NotText};
+use passquorum_rules::breaches::{BreachListHeader, HEADER_BYTES, HashAlgorithm};
+use passquorum_text::{DecodeTextError, LineError, LineReader, RawLine};
 use std::fs::File;
 use std::io::{self, BufReader, BufWriter, Seek as _, SeekFrom, Write as _};
 use std::os::unix::fs::MetadataExt as _;
 use std::path::{Path, PathBuf};
 
-const BUFFER: usize = 1 << 20;
+const BUFFER_BYTES: usize = 1 << 20;
 /// How many lines are read between two progress messages.
-const STEP: usize = 1 << 20;
+const PROGRESS_INTERVAL_LINES: usize = 1 << 20;
 /// The most passwords that are looked up again.
-const SAMPLE: usize = 1024;
+const MAX_SAMPLE_SIZE: usize = 1024;
 /// A list of this length contains the most common passwords.
-const LONG: u64 = 100_000;
+const LARGE_LIST_LEN: u64 = 100_000;
 
 const NOT_A_HASH: &str =
     "use HASH or HASH:COUNT, with a SHA-1 or NTLM hash in hexadecimal; a list of passwords needs --words";
@@ -29,7 +29,7 @@ const NOT_SORTED: &str =
 
 /// Passwords that are on every list, with the first bytes of their MD5 hashes. MD5 hashes are as long as NTLM hashes,
 /// but no node could find a password by them.
-pub(super) const COMMON: [(&str, u64); 8] = [
+pub(super) const COMMON_PASSWORDS: [(&str, u64); 8] = [
     ("password", 0x5f4d_cc3b_5aa7_65d6),
     ("123456", 0xe10a_dc39_49ba_59ab),
     ("12345678", 0x25d5_5ad2_83aa_400a),
@@ -41,7 +41,7 @@ pub(super) const COMMON: [(&str, u64); 8] = [
 ];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ListForm {
+pub enum ListFormat {
     /// `HASH` or `HASH:COUNT`, sorted by hash. The length shows whether it is SHA-1 or NTLM.
     Hashes,
     Words,
@@ -49,7 +49,7 @@ pub enum ListForm {
 
 /// The result of a build.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Built {
+pub struct BuildSummary {
     pub passwords: u64,
     pub bytes: u64,
     /// How many lines were not passwords.
@@ -72,15 +72,15 @@ pub enum BuildError {
         why: &'static str,
     },
     #[error("{}: {why}", path.display())]
-    NotText { path: PathBuf, why: NotText },
+    NotText { path: PathBuf, why: DecodeTextError },
     #[error("{}: the list contains no passwords", .0.display())]
     Empty(PathBuf),
     /// The hashes are of a kind that nodes do not compute.
     #[error("{}: these are MD5 hashes; use a list of SHA-1 or NTLM hashes", .0.display())]
-    OtherHashes(PathBuf),
+    Md5Hashes(PathBuf),
     /// The written file lacks passwords of the list.
     #[error("{}: passwords of the list are missing in the written file; check the disk", .0.display())]
-    Lost(PathBuf),
+    MissingPasswords(PathBuf),
     #[error("{}: the new file would replace this list; name another file with --to", .0.display())]
     SameFile(PathBuf),
 }
@@ -98,27 +98,27 @@ impl BuildError {
 /// Returns a [`BuildError`]. An existing file then stays unchanged.
 pub fn build(
     list: &Path,
-    form: ListForm,
+    form: ListFormat,
     to: &Path,
     tell: &mut dyn FnMut(u64, u64),
-) -> Result<Built, BuildError> {
-    let mut source = Source::open(list, tell)?;
+) -> Result<BuildSummary, BuildError> {
+    let mut source = ListSource::open(list, tell)?;
     let beside = to.with_added_extension("new");
     let identity = |path: &Path| path.metadata().ok().map(|file| (file.dev(), file.ino()));
     if [identity(to), identity(&beside)].contains(&identity(list)) {
         return Err(BuildError::SameFile(list.to_owned()));
     }
     let made = match form {
-        ListForm::Hashes => hashes(&mut source, &beside),
-        ListForm::Words => words::read(&mut source, &beside),
+        ListFormat::Hashes => hashes(&mut source, &beside),
+        ListFormat::Words => words::read(&mut source, &beside),
     };
     let kept = made.and_then(|made| {
-        let Made { writer, sample, unread, reading } =
+        let ParsedList { writer, sample, unread, reading } =
             made.ok_or_else(|| BuildError::Empty(list.to_owned()))?;
         let head = writer.end()?;
-        let is_odd = look_again(list, &beside, &sample)? && head.entries >= LONG;
+        let is_odd = look_again(list, &beside, &sample)? && head.entries >= LARGE_LIST_LEN;
         std::fs::rename(&beside, to).map_err(BuildError::io(to))?;
-        Ok(Built { passwords: head.entries, bytes: head.length(), unread, is_odd, reading })
+        Ok(BuildSummary { passwords: head.entries, bytes: head.length(), unread, is_odd, reading })
     });
     if kept.is_err() {
         // The incomplete file is useless, and it may not exist yet.
@@ -128,50 +128,50 @@ pub fn build(
 }
 
 /// The result of reading a list.
-struct Made {
-    writer: Writer,
+struct ParsedList {
+    writer: BreachFileWriter,
     /// Hashes to look up again.
-    sample: Sample,
+    sample: HashSample,
     unread: u64,
     reading: Option<&'static str>,
 }
 
 /// Looks the sample up in the new file. Returns whether the list lacks the most common passwords.
-fn look_again(list: &Path, made: &Path, sample: &Sample) -> Result<bool, BuildError> {
+fn look_again(list: &Path, made: &Path, sample: &HashSample) -> Result<bool, BuildError> {
     let mut file = BreachFile(made.to_owned()).open().map_err(BuildError::io(made))?;
     let head = file.head();
     let mut holds = |key| file.holds_key(key).map_err(BuildError::io(made));
     for key in &sample.keys {
         if !holds(*key)? {
-            return Err(BuildError::Lost(made.to_owned()));
+            return Err(BuildError::MissingPasswords(made.to_owned()));
         }
     }
     let mut known = 0;
     let mut known_as_md5 = 0;
-    for (password, md5) in COMMON {
+    for (password, md5) in COMMON_PASSWORDS {
         known += usize::from(holds(head.hash.key(password))?);
-        known_as_md5 += usize::from(head.hash == PasswordHash::Ntlm && holds(md5)?);
+        known_as_md5 += usize::from(head.hash == HashAlgorithm::Ntlm && holds(md5)?);
     }
     // One match may be a coincidence, two hardly ever are.
-    if known_as_md5 > known.max(1) { Err(BuildError::OtherHashes(list.to_owned())) } else { Ok(known == 0) }
+    if known_as_md5 > known.max(1) { Err(BuildError::Md5Hashes(list.to_owned())) } else { Ok(known == 0) }
 }
 
 /// A sample of the hashes from all parts of the list.
 #[derive(Default)]
-struct Sample {
+struct HashSample {
     keys: Vec<u64>,
     /// The distance between two hashes of the sample.
     step: u64,
     left: u64,
 }
 
-impl Sample {
+impl HashSample {
     fn offer(&mut self, key: u64) {
         if self.left > 0 {
             self.left -= 1;
             return;
         }
-        if self.keys.len() == SAMPLE {
+        if self.keys.len() == MAX_SAMPLE_SIZE {
             let mut is_kept = false;
             self.keys.retain(|_| {
                 is_kept = !is_kept;
@@ -184,9 +184,9 @@ impl Sample {
     }
 }
 
-fn hashes(source: &mut Source<'_>, to: &Path) -> Result<Option<Made>, BuildError> {
-    let mut begun: Option<(PasswordHash, u64, Writer)> = None;
-    let mut sample = Sample::default();
+fn hashes(source: &mut ListSource<'_>, to: &Path) -> Result<Option<ParsedList>, BuildError> {
+    let mut begun: Option<(HashAlgorithm, u64, BreachFileWriter)> = None;
+    let mut sample = HashSample::default();
     while let Some(line) = source.next()? {
         if line.as_bytes().trim_ascii().is_empty() {
             continue;
@@ -194,7 +194,11 @@ fn hashes(source: &mut Source<'_>, to: &Path) -> Result<Option<Made>, BuildError
         let Some((hash, key)) = hash_of(line.as_bytes()) else { return Err(source.wrong(NOT_A_HASH)) };
         let (sort, last, writer) = match &mut begun {
             Some(begun) => begun,
-            None => begun.insert((hash, key, Writer::create(to, hash, source.length / shortest_line(hash))?)),
+            None => begun.insert((
+                hash,
+                key,
+                BreachFileWriter::create(to, hash, source.length / shortest_line(hash))?,
+            )),
         };
         if *sort != hash || key < *last {
             return Err(source.wrong(NOT_SORTED));
@@ -203,26 +207,26 @@ fn hashes(source: &mut Source<'_>, to: &Path) -> Result<Option<Made>, BuildError
         writer.put(key)?;
         sample.offer(key);
     }
-    Ok(begun.map(|(.., writer)| Made { writer, sample, unread: 0, reading: None }))
+    Ok(begun.map(|(.., writer)| ParsedList { writer, sample, unread: 0, reading: None }))
 }
 
 /// The shortest line of a published list, in bytes.
-fn shortest_line(hash: PasswordHash) -> u64 {
+fn shortest_line(hash: HashAlgorithm) -> u64 {
     match hash {
-        PasswordHash::Sha1 => 43,
-        PasswordHash::Ntlm => 35,
+        HashAlgorithm::Sha1 => 43,
+        HashAlgorithm::Ntlm => 35,
     }
 }
 
 /// The first eight bytes of the hash on a line.
-pub(super) fn hash_of(line: &[u8]) -> Option<(PasswordHash, u64)> {
+pub(super) fn hash_of(line: &[u8]) -> Option<(HashAlgorithm, u64)> {
     let line = line.trim_ascii();
     let mut parts = line.splitn(2, |byte| matches!(byte, b':' | b',' | b';' | b'\t'));
     let hash = parts.next()?;
     let count = parts.next();
     let sort = match hash.len() {
-        40 => PasswordHash::Sha1,
-        32 => PasswordHash::Ntlm,
+        40 => HashAlgorithm::Sha1,
+        32 => HashAlgorithm::Ntlm,
         _ => return None,
     };
     let is_count = count.is_none_or(|count| !count.is_empty() && count.iter().all(u8::is_ascii_digit));
@@ -231,24 +235,24 @@ pub(super) fn hash_of(line: &[u8]) -> Option<(PasswordHash, u64)> {
     is_hash.then(|| (sort, first.fold(0, |key, digit| key << 4 | u64::from(digit))))
 }
 
-struct Source<'t> {
+struct ListSource<'t> {
     path: PathBuf,
-    lines: Lines<BufReader<File>>,
+    lines: LineReader<BufReader<File>>,
     length: u64,
     tell: &'t mut dyn FnMut(u64, u64),
 }
 
-impl<'t> Source<'t> {
+impl<'t> ListSource<'t> {
     fn open(path: &Path, tell: &'t mut dyn FnMut(u64, u64)) -> Result<Self, BuildError> {
         let file = File::open(path).map_err(BuildError::io(path))?;
         let length = file.metadata().map_err(BuildError::io(path))?.len();
-        let lines = Lines::new(BufReader::with_capacity(BUFFER, file));
+        let lines = LineReader::new(BufReader::with_capacity(BUFFER_BYTES, file));
         Ok(Self { path: path.to_owned(), lines, length, tell })
     }
 
     /// The next line, which may be empty.
-    fn next(&mut self) -> Result<Option<Line<'_>>, BuildError> {
-        if self.lines.number().is_multiple_of(STEP) {
+    fn next(&mut self) -> Result<Option<RawLine<'_>>, BuildError> {
+        if self.lines.number().is_multiple_of(PROGRESS_INTERVAL_LINES) {
             (self.tell)(self.lines.bytes(), self.length);
         }
         let path = &self.path;
@@ -268,24 +272,24 @@ impl<'t> Source<'t> {
 }
 
 /// Writes the file.
-struct Writer {
+struct BreachFileWriter {
     path: PathBuf,
     out: BufWriter<File>,
-    head: Head,
+    head: BreachListHeader,
     /// The number of the first entry of each bucket so far.
     first: Vec<u64>,
     last: Option<(u64, [u8; 3])>,
 }
 
-impl Writer {
+impl BreachFileWriter {
     /// Creates a file for about this many passwords.
-    fn create(path: &Path, hash: PasswordHash, passwords: u64) -> Result<Self, BuildError> {
+    fn create(path: &Path, hash: HashAlgorithm, passwords: u64) -> Result<Self, BuildError> {
         let begun = File::create(path).and_then(|file| {
-            let mut out = BufWriter::with_capacity(BUFFER, file);
-            out.seek(SeekFrom::Start(HEAD)).map(|_| out)
+            let mut out = BufWriter::with_capacity(BUFFER_BYTES, file);
+            out.seek(SeekFrom::Start(HEADER_BYTES)).map(|_| out)
         });
         let out = begun.map_err(BuildError::io(path))?;
-        let head = Head { hash, bits: Head::bits_for(passwords), entries: 0 };
+        let head = BreachListHeader { hash, bits: BreachListHeader::bits_for(passwords), entries: 0 };
         Ok(Self { path: path.to_owned(), out, head, first: Vec::new(), last: None })
     }
 
@@ -307,7 +311,7 @@ impl Writer {
         }
     }
 
-    fn end(mut self) -> Result<Head, BuildError> {
+    fn end(mut self) -> Result<BreachListHeader, BuildError> {
         self.begin(1 << self.head.bits);
         let written = (|| {
             for number in &self.first {

@@ -1,10 +1,10 @@
 //! Passwords of a list are found, whatever its form, and incomplete files are refused.
 
-use super::build::COMMON;
+use super::build::COMMON_PASSWORDS;
 use super::*;
 use data_encoding::HEXUPPER;
 use md4::Md4;
-use passquorum_rules::breaches::{HEAD, Head, PasswordHash};
+use passquorum_rules::breaches::{BreachListHeader, HEADER_BYTES, HashAlgorithm};
 use proptest::prelude::*;
 use sha1::{Digest as _, Sha1};
 use std::collections::BTreeSet;
@@ -14,11 +14,11 @@ fn password(text: &str) -> Password {
 }
 
 /// A published list of these passwords.
-fn published(passwords: &[String], hash: PasswordHash) -> String {
+fn published(passwords: &[String], hash: HashAlgorithm) -> String {
     let lines = passwords.iter().map(|password| {
         let digest = match hash {
-            PasswordHash::Sha1 => Sha1::digest(password).to_vec(),
-            PasswordHash::Ntlm => {
+            HashAlgorithm::Sha1 => Sha1::digest(password).to_vec(),
+            HashAlgorithm::Ntlm => {
                 let wide: Vec<u8> = password.encode_utf16().flat_map(u16::to_le_bytes).collect();
                 Md4::digest(wide).to_vec()
             }
@@ -30,7 +30,7 @@ fn published(passwords: &[String], hash: PasswordHash) -> String {
 }
 
 /// The file that is built from a list.
-fn made(folder: &tempfile::TempDir, list: &str, form: ListForm) -> Result<BreachFile, BuildError> {
+fn made(folder: &tempfile::TempDir, list: &str, form: ListFormat) -> Result<BreachFile, BuildError> {
     let from = folder.path().join("list.txt");
     let to = folder.path().join("list");
     std::fs::write(&from, list).unwrap();
@@ -40,8 +40,8 @@ fn made(folder: &tempfile::TempDir, list: &str, form: ListForm) -> Result<Breach
 #[test]
 fn hashes_are_those_that_are_published() {
     // The hashes of "password", as Have I Been Pwned lists them.
-    assert_eq!(PasswordHash::Sha1.key("password"), 0x5BAA_61E4_C9B9_3F3F);
-    assert_eq!(PasswordHash::Ntlm.key("password"), 0x8846_F7EA_EE8F_B117);
+    assert_eq!(HashAlgorithm::Sha1.key("password"), 0x5BAA_61E4_C9B9_3F3F);
+    assert_eq!(HashAlgorithm::Ntlm.key("password"), 0x8846_F7EA_EE8F_B117);
 }
 
 #[test]
@@ -49,9 +49,9 @@ fn a_password_is_found_in_every_form_of_list_and_others_hardly_ever() {
     let folder = tempfile::tempdir().unwrap();
     let known: Vec<String> = (0..20_000).map(|number| format!("Known-{number}-ü")).collect();
     for (list, form) in [
-        (published(&known, PasswordHash::Sha1), ListForm::Hashes),
-        (published(&known, PasswordHash::Ntlm), ListForm::Hashes),
-        (known.join("\n"), ListForm::Words),
+        (published(&known, HashAlgorithm::Sha1), ListFormat::Hashes),
+        (published(&known, HashAlgorithm::Ntlm), ListFormat::Hashes),
+        (known.join("\n"), ListFormat::Words),
     ] {
         let file = made(&folder, &list, form).unwrap();
         let entries = file.check().unwrap();
@@ -66,18 +66,18 @@ fn a_password_is_found_in_every_form_of_list_and_others_hardly_ever() {
 #[test]
 fn a_list_that_is_not_one_is_refused_by_its_line_and_nothing_of_it_is_told() {
     let folder = tempfile::tempdir().unwrap();
-    let list = published(&["one".into(), "two".into(), "three".into()], PasswordHash::Sha1);
-    let whole = made(&folder, &list, ListForm::Hashes).unwrap();
+    let list = published(&["one".into(), "two".into(), "three".into()], HashAlgorithm::Sha1);
+    let whole = made(&folder, &list, ListFormat::Hashes).unwrap();
     let lines: Vec<&str> = list.lines().collect();
     let turned = format!("{}\n{}\n", lines[1], lines[0]);
-    let mixed = format!("{}\n{}", lines[0], published(&["x".into()], PasswordHash::Ntlm));
+    let mixed = format!("{}\n{}", lines[0], published(&["x".into()], HashAlgorithm::Ntlm));
     for (wrong, line) in [(turned, 2), (mixed, 2), (format!("{}\n\nSecret-1\n", lines[0]), 3)] {
-        let error = made(&folder, &wrong, ListForm::Hashes).unwrap_err();
+        let error = made(&folder, &wrong, ListFormat::Hashes).unwrap_err();
         let told = error.to_string();
         assert!(matches!(error, BuildError::Line { line: told, .. } if told == line), "{told}");
         assert!(!told.contains("Secret") && !told.contains(&lines[0][..10]), "{told}");
     }
-    assert!(matches!(made(&folder, "\n\n", ListForm::Words), Err(BuildError::Empty(_))));
+    assert!(matches!(made(&folder, "\n\n", ListFormat::Words), Err(BuildError::Empty(_))));
     assert!(whole.holds(&password("two")).unwrap(), "what was there before stays");
     let left = std::fs::read_dir(folder.path()).unwrap().count();
     assert_eq!(left, 2, "nothing half-made is left");
@@ -86,7 +86,7 @@ fn a_list_that_is_not_one_is_refused_by_its_line_and_nothing_of_it_is_told() {
 #[test]
 fn a_file_that_is_not_whole_says_so_instead_of_no() {
     let folder = tempfile::tempdir().unwrap();
-    let file = made(&folder, "one\ntwo\n", ListForm::Words).unwrap();
+    let file = made(&folder, "one\ntwo\n", ListFormat::Words).unwrap();
     let bytes = std::fs::read(&file.0).unwrap();
     let fails = |bytes: &[u8], why: &str| {
         std::fs::write(&file.0, bytes).unwrap();
@@ -95,7 +95,10 @@ fn a_file_that_is_not_whole_says_so_instead_of_no() {
         assert_eq!(file.check().is_err(), why != "damaged");
     };
     for length in 0..bytes.len() {
-        fails(&bytes[..length], if length < HEAD as usize { "did not write this file" } else { "missing" });
+        fails(
+            &bytes[..length],
+            if length < HEADER_BYTES as usize { "did not write this file" } else { "missing" },
+        );
     }
     fails(b"one\ntwo\nthree\nfour\nfive\nsix\nseven\n", "did not write this file");
     let mut damaged = bytes.clone();
@@ -111,7 +114,7 @@ fn utf16(text: &str) -> Vec<u8> {
 }
 
 /// Builds a file from the bytes of a list.
-fn made_of(list: &[u8], form: ListForm) -> Result<(Built, BreachFile), BuildError> {
+fn made_of(list: &[u8], form: ListFormat) -> Result<(BuildSummary, BreachFile), BuildError> {
     let folder = tempfile::tempdir().unwrap().keep();
     let from = folder.join("list.txt");
     let to = folder.join("list");
@@ -146,7 +149,7 @@ fn passwords_are_found_however_their_list_was_saved() {
         ("with odd lines", format!("# a\n# b\n{}Total\n", lines(|word| format!("{word}:17\n"))).into_bytes()),
         ("quoted", format!("#TYPE x\n{}", lines(|word| format!("\"{word}\"\r\n"))).into_bytes()),
     ] {
-        let (built, file) = made_of(&saved, ListForm::Words).unwrap();
+        let (built, file) = made_of(&saved, ListFormat::Words).unwrap();
         assert!(words.iter().all(|word| file.holds(&password(word)).unwrap()), "{form}");
         assert_eq!(built.unread, 0, "{form}");
     }
@@ -155,7 +158,7 @@ fn passwords_are_found_however_their_list_was_saved() {
 #[test]
 fn a_password_with_blanks_around_it_on_the_list_is_found_with_and_without_them() {
     let folder = tempfile::tempdir().unwrap();
-    let file = made(&folder, "letmein  \n\tsummer\n   \nwinter\n", ListForm::Words).unwrap();
+    let file = made(&folder, "letmein  \n\tsummer\n   \nwinter\n", ListFormat::Words).unwrap();
     for known in ["letmein", "letmein  ", "summer", "winter"] {
         assert!(file.holds(&password(known)).unwrap(), "{known:?}");
     }
@@ -163,29 +166,32 @@ fn a_password_with_blanks_around_it_on_the_list_is_found_with_and_without_them()
 
 #[test]
 fn what_protects_nobody_is_refused_with_the_line() {
-    let hashes = published(&["one".into(), "two".into()], PasswordHash::Sha1);
+    let hashes = published(&["one".into(), "two".into()], HashAlgorithm::Sha1);
     let long = format!("one\n{}\n", "x".repeat(257));
     for (saved, form, why) in [
-        (&b"\x1f\x8b\x08\x08"[..], ListForm::Words, "this is a gzip file"),
-        (b"one\ntw\0o", ListForm::Words, "line 2 contains a NUL byte"),
-        (hashes.as_bytes(), ListForm::Words, "line 1: this is a list of hashes"),
-        (format!("hash,count\n{hashes}").as_bytes(), ListForm::Words, "line 1: this is a list of hashes"),
-        (hashes.replace(':', ",").as_bytes(), ListForm::Words, "line 1: this is a list of hashes"),
+        (&b"\x1f\x8b\x08\x08"[..], ListFormat::Words, "this is a gzip file"),
+        (b"one\ntw\0o", ListFormat::Words, "line 2 contains a NUL byte"),
+        (hashes.as_bytes(), ListFormat::Words, "line 1: this is a list of hashes"),
+        (format!("hash,count\n{hashes}").as_bytes(), ListFormat::Words, "line 1: this is a list of hashes"),
+        (hashes.replace(':', ",").as_bytes(), ListFormat::Words, "line 1: this is a list of hashes"),
         (
             long.as_bytes(),
-            ListForm::Words,
+            ListFormat::Words,
             "line 2: this line, like many others, is longer than any password",
         ),
-        (b"<!DOCTYPE html>\n<p>Not found", ListForm::Words, "line 1: this is a web page"),
-        (b"a\n\x81\n", ListForm::Words, "line 2: this line, like many others, is neither UTF-8"),
-        (b"one\ntwo\n", ListForm::Hashes, "line 1: use HASH or HASH:COUNT"),
+        (b"<!DOCTYPE html>\n<p>Not found", ListFormat::Words, "line 1: this is a web page"),
+        (b"a\n\x81\n", ListFormat::Words, "line 2: this line, like many others, is neither UTF-8"),
+        (b"one\ntwo\n", ListFormat::Hashes, "line 1: use HASH or HASH:COUNT"),
     ] {
         let told = made_of(saved, form).unwrap_err().to_string();
         assert!(told.contains(why), "{told}");
     }
-    let md5 = COMMON.map(|(_, md5)| format!("{md5:016x}{:016x}\n", 0)).into_iter().collect::<BTreeSet<_>>();
+    let md5 = COMMON_PASSWORDS
+        .map(|(_, md5)| format!("{md5:016x}{:016x}\n", 0))
+        .into_iter()
+        .collect::<BTreeSet<_>>();
     let md5: String = md5.into_iter().collect();
-    let told = made_of(md5.as_bytes(), ListForm::Hashes).unwrap_err().to_string();
+    let told = made_of(md5.as_bytes(), ListFormat::Hashes).unwrap_err().to_string();
     assert!(told.contains("these are MD5 hashes"), "{told}");
 }
 
@@ -195,7 +201,7 @@ fn a_list_is_never_replaced_by_the_file_that_is_built_from_it() {
     let list = folder.path().join("list.new");
     std::fs::write(&list, "dragon\n").unwrap();
     for to in ["./list.new", "list"] {
-        let built = build(&list, ListForm::Words, &folder.path().join(to), &mut |_, _| {});
+        let built = build(&list, ListFormat::Words, &folder.path().join(to), &mut |_, _| {});
         assert!(matches!(built, Err(BuildError::SameFile(_))), "{to}");
     }
     assert_eq!(std::fs::read_to_string(list).unwrap(), "dragon\n");
@@ -203,18 +209,18 @@ fn a_list_is_never_replaced_by_the_file_that_is_built_from_it() {
 
 #[test]
 fn a_doubtful_list_gets_a_warning_and_a_line_of_spaces_among_hashes_is_empty() {
-    let reading = |list: &str| made_of(list.as_bytes(), ListForm::Words).unwrap().0.reading;
+    let reading = |list: &str| made_of(list.as_bytes(), ListFormat::Words).unwrap().0.reading;
     assert!(reading("dragon:120\nmonkey:80\nshadow\nmaster\n").unwrap().starts_with("warning"));
     assert_eq!(reading("dragon\nmonkey\nshadow\n"), None);
-    let hashes = published(&["one".into()], PasswordHash::Sha1) + "  \n";
-    assert_eq!(made_of(hashes.as_bytes(), ListForm::Hashes).unwrap().0.passwords, 1);
+    let hashes = published(&["one".into()], HashAlgorithm::Sha1) + "  \n";
+    assert_eq!(made_of(hashes.as_bytes(), ListFormat::Hashes).unwrap().0.passwords, 1);
 }
 
 #[test]
 fn a_few_lines_that_are_no_passwords_are_counted_and_cost_the_others_nothing() {
     let words: String = (0..2_000).map(|number| format!("word-{number}\n")).collect();
     let list = [words.as_bytes(), b"\x81\n", "x".repeat(300).as_bytes(), b"\nlast"].concat();
-    let (built, file) = made_of(&list, ListForm::Words).unwrap();
+    let (built, file) = made_of(&list, ListFormat::Words).unwrap();
     assert_eq!((built.passwords, built.unread), (2_001, 2));
     assert!(["word-0", "word-1999", "last"].iter().all(|word| file.holds(&password(word)).unwrap()));
 }
@@ -222,11 +228,12 @@ fn a_few_lines_that_are_no_passwords_are_counted_and_cost_the_others_nothing() {
 #[test]
 fn the_list_of_the_official_downloader_is_taken_with_a_mark_before_each_range() {
     let known = ["password".to_owned(), "123456".to_owned(), "two".to_owned()];
-    for (hash, separator) in [(PasswordHash::Sha1, ":"), (PasswordHash::Ntlm, ":"), (PasswordHash::Sha1, ";")]
+    for (hash, separator) in
+        [(HashAlgorithm::Sha1, ":"), (HashAlgorithm::Ntlm, ":"), (HashAlgorithm::Sha1, ";")]
     {
         let list = published(&known, hash).replace(':', separator);
         let list: String = list.split_inclusive('\n').map(|line| format!("\u{feff}{line}")).collect();
-        let (built, file) = made_of(list.as_bytes(), ListForm::Hashes).unwrap();
+        let (built, file) = made_of(list.as_bytes(), ListFormat::Hashes).unwrap();
         assert_eq!((built.passwords, built.is_odd), (3, false));
         assert!(known.iter().all(|word| file.holds(&password(word)).unwrap()));
     }
@@ -237,7 +244,7 @@ proptest! {
     fn every_word_of_a_list_is_on_it(words in proptest::collection::btree_set("\\PC{1,20}", 1..40)) {
         let folder = tempfile::tempdir().unwrap();
         let words: Vec<String> = words.into_iter().collect();
-        let file = made(&folder, &published(&words, PasswordHash::Ntlm), ListForm::Hashes).unwrap();
+        let file = made(&folder, &published(&words, HashAlgorithm::Ntlm), ListFormat::Hashes).unwrap();
         for word in &words {
             prop_assert!(file.holds(&password(word)).unwrap(), "{}", word);
         }
@@ -248,7 +255,7 @@ proptest! {
         let folder = tempfile::tempdir().unwrap();
         let file = BreachFile(folder.path().join("list"));
         let entries = bytes.len() as u64 / 3;
-        let head = Head { hash: PasswordHash::Sha1, bits: bits.into(), entries };
+        let head = BreachListHeader { hash: HashAlgorithm::Sha1, bits: bits.into(), entries };
         let mut content = head.write().to_vec();
         content.extend(bytes);
         content.resize(usize::try_from(head.length()).unwrap(), 7);

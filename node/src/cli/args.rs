@@ -31,13 +31,13 @@ pub use backup::{
     BackupArgs, BackupCommand, ImportArgs, KeygenArgs, OpenArgs, RecoverArgs, RestoreArgs, SealArgs,
     VerifyArgs,
 };
-pub use breaches::{BreachesCommand, BuildArgs, ExportedArgs, FindArgs};
+pub use breaches::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
 pub use checks::{DoctorArgs, StatusArgs};
 pub use connected_systems::{CheckSystemArgs, ConnectedSystemCommand, SetSystemArgs, SystemArgs};
 pub use connection::{ConnectionArgs, ConnectionCommand};
 pub use directory::{
-    AccountArgs, CheckArgs, DelegateArgs, DelegationForm, DirectoryCommand, MirrorCommand, PointsCommand,
-    PushTo, RemovePointArgs, SelftestArgs,
+    AccountArgs, CheckArgs, DelegateArgs, DelegationFormat, DirectoryCommand, MirrorCommand, PointsCommand,
+    PushTarget, RemovePointArgs, SelftestArgs,
 };
 pub use drill::{DrillArgs, DrillName};
 pub use factors::{FactorsCommand, SetSecretArgs};
@@ -47,11 +47,11 @@ pub use legacy::LegacyArgs;
 pub use mail::{MailCommand, RetryMailArgs, SetMailArgs, TestMailArgs};
 pub use manual::{CompletionArgs, ManualArgs, Shell};
 pub use methods::{FirstPasswordArgs, ListMethodsArgs, MethodsCommand, PasscodeArgs, RemoveMethodsArgs};
-pub use node::{MoveArgs, NodeCommand, OneNode, RemoveArgs, ReplaceArgs, SetUrlArgs, TransferArgs};
+pub use node::{MoveArgs, NodeArgs, NodeCommand, RemoveArgs, ReplaceArgs, SetUrlArgs, TransferArgs};
 pub use offline::{ComputerArgs, ComputersCommand, OfflineCommand, RetireOfflineKeyArgs};
 pub use passwords::{AgentSettingsArgs, PasswordsCommand, WhatIfArgs};
 pub use policy::{ExplainArgs, PolicyArgs, PolicyAuditArgs, PolicyCommand, UsersArgs};
-pub use profiles::{ImportProfilesArgs, MigrateArgs, ProfilesCommand, UnregisterArgs, WhoArgs};
+pub use profiles::{ImportProfilesArgs, MigrateArgs, ProfilesCommand, UnregisterArgs, UserSelectionArgs};
 pub use reports::{ReportArgs, ReportsCommand};
 pub use spe::{DiagnoseArgs, SpeCommand};
 pub use tasks::{RunTaskArgs, TaskName, TasksCommand};
@@ -60,7 +60,7 @@ pub use workflows::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};
 
 use crate::config::{HostPort, SiteUrl, span};
 use clap::{Args, Parser, Subcommand};
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::storage_engine::StorageEngine;
@@ -75,12 +75,12 @@ use std::path::PathBuf;
 pub struct Cli {
     /// What to do.
     #[command(subcommand)]
-    pub command: Command,
+    pub command: CliCommand,
 }
 
 /// The verbs.
 #[derive(Debug, Subcommand)]
-pub enum Command {
+pub enum CliCommand {
     /// Start three nodes and an embedded directory on this host, to try out everything.
     Demo(DemoArgs),
     /// Create a new realm with this host as its first node.
@@ -88,7 +88,7 @@ pub enum Command {
     /// Join this host to a realm, with a token from `token create`.
     Join(JoinArgs),
     /// Run the node in the foreground until SIGTERM or SIGINT.
-    Run(Local),
+    Run(DataDirArgs),
     /// Show the realm's nodes and leader as this node sees them, what is wrong and what to do.
     #[command(
         after_help = "Exit codes: 0 the status is shown, 1 no node answers. With --check: 0 nothing is wrong, 1 \
@@ -188,7 +188,7 @@ pub enum Command {
 
 /// Which node of this host is meant.
 #[derive(Debug, Clone, Args)]
-pub struct Local {
+pub struct DataDirArgs {
     /// The node's data directory.
     #[arg(long, env = "PASSQUORUM_DIR", default_value = "/var/lib/passquorum")]
     pub dir: PathBuf,
@@ -196,10 +196,10 @@ pub struct Local {
 
 /// Which node, and the form of the answer.
 #[derive(Debug, Clone, Args)]
-pub struct Output {
+pub struct OutputArgs {
     /// Which node.
     #[command(flatten)]
-    pub local: Local,
+    pub local: DataDirArgs,
     /// Print one line of JSON.
     #[arg(long)]
     pub json: bool,
@@ -230,7 +230,7 @@ pub struct DemoArgs {
 pub struct NewNodeArgs {
     /// The node's data directory; created if it does not exist.
     #[command(flatten)]
-    pub local: Local,
+    pub local: DataDirArgs,
     /// The node's name.
     #[arg(long)]
     pub name: String,
@@ -288,7 +288,7 @@ pub enum TokenCommand {
     /// Create a token: for one node (`--role`), or for the operators' API (`--api`). It is shown once.
     Create(TokenArgs),
     /// List the tokens of both kinds: what they allow, who created them, when they expire and were last used.
-    List(Output),
+    List(OutputArgs),
     /// Revoke a token of either kind. A join token that a node has used stays in the list.
     Revoke(RevokeTokenArgs),
 }
@@ -298,7 +298,7 @@ pub enum TokenCommand {
 pub struct RevokeTokenArgs {
     /// Which node to ask.
     #[command(flatten)]
-    pub local: Local,
+    pub local: DataDirArgs,
     /// The token's id, as `token list` shows it. It is the second part of the token too.
     pub id: uuid::Uuid,
 }
@@ -308,10 +308,10 @@ pub struct RevokeTokenArgs {
 pub struct TokenArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// Create a join token for one node of this role: voter, site-learner or dmz-learner.
     #[arg(long, value_parser = role, required_unless_present = "api", conflicts_with = "api")]
-    pub role: Option<Role>,
+    pub role: Option<NodeRole>,
     /// Create a bearer token for the operators' API.
     #[arg(long, requires = "name", requires = "scope")]
     pub api: bool,
@@ -346,7 +346,7 @@ pub enum ConfigCommand {
     /// Apply a tree of files, if the configuration was not changed since it was exported.
     Apply(ApplyArgs),
     /// List the stored revisions: number, time, author, changes and comment.
-    History(Output),
+    History(OutputArgs),
     /// Go back to an old revision; this creates a new revision with its contents.
     Rollback(RollbackArgs),
 }
@@ -356,7 +356,7 @@ pub enum ConfigCommand {
 pub struct ShowArgs {
     /// Which node to ask.
     #[command(flatten)]
-    pub local: Local,
+    pub local: DataDirArgs,
     /// A past revision, as `config history` lists them [default: the current one]
     pub revision: Option<u64>,
 }
@@ -367,7 +367,7 @@ pub struct ShowArgs {
 pub struct ExportArgs {
     /// Which node to ask.
     #[command(flatten)]
-    pub local: Local,
+    pub local: DataDirArgs,
     /// The JSON file to write. Its secrets are encrypted.
     pub file: Option<PathBuf>,
     /// The folder for a tree of TOML files; a tree that is already there is replaced. It contains no secrets.
@@ -386,7 +386,7 @@ pub struct ExportArgs {
 pub struct TreeArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The folder that `config export --tree` wrote.
     pub tree: PathBuf,
 }
@@ -411,7 +411,7 @@ pub struct ApplyArgs {
 pub struct RollbackArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The revision to go back to; `config history` lists them.
     pub revision: u64,
     /// The reason for the change, in one line, for the history and the audit.
@@ -419,8 +419,8 @@ pub struct RollbackArgs {
     pub comment: Option<String>,
 }
 
-fn role(text: &str) -> Result<Role, String> {
-    Role::parse(text).ok_or_else(|| "use voter, site-learner or dmz-learner".to_owned())
+fn role(text: &str) -> Result<NodeRole, String> {
+    NodeRole::parse(text).ok_or_else(|| "use voter, site-learner or dmz-learner".to_owned())
 }
 
 fn scope(text: &str) -> Result<ApiScope, String> {

@@ -1,7 +1,7 @@
 //! The command line's client of the node's API over the local socket, and the errors that it reports.
 
 use crate::host::data_dir::DataDir;
-use crate::http::connection::{Answer, AskError, begin};
+use crate::http::connection::{HttpRequestError, StreamingResponse, begin};
 use bytes::Bytes;
 use http::{Method, Request, Response, StatusCode};
 use http_body_util::Full;
@@ -13,19 +13,19 @@ use std::time::Duration;
 use std::{fmt, io};
 use tokio::net::UnixStream;
 
-const DEADLINE: Duration = Duration::from_secs(60);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
-const NODES: &str = "See the nodes' numbers with: passquorum node list";
-const REVISIONS: &str = "See the stored revisions with: passquorum config history";
+const LIST_NODES_HINT: &str = "See the nodes' numbers with: passquorum node list";
+const LIST_REVISIONS_HINT: &str = "See the stored revisions with: passquorum config history";
 
 /// The remedies of `PQ-NOT-FOUND` on the command line, by the start of the path. The first match counts.
-const IF_NOT_FOUND: [(&str, &str); 9] = [
-    ("nodes/", NODES),
-    ("leader/", NODES),
+const NOT_FOUND_HINTS: [(&str, &str); 9] = [
+    ("nodes/", LIST_NODES_HINT),
+    ("leader/", LIST_NODES_HINT),
     ("join-tokens/", "See the tokens' ids with: passquorum token list"),
-    ("join-tokens", NODES),
-    ("config/revisions/", REVISIONS),
-    ("config/rollback", REVISIONS),
+    ("join-tokens", LIST_NODES_HINT),
+    ("config/revisions/", LIST_REVISIONS_HINT),
+    ("config/rollback", LIST_REVISIONS_HINT),
     ("keys/", "See the keys with: passquorum keys status"),
     ("mail/test", "Set one with: passquorum mail set --server HOST --sender ADDRESS"),
     ("mail/queue/", "See the emails' IDs with: passquorum mail queue"),
@@ -42,7 +42,7 @@ pub struct ApiProblem {
     #[serde(default)]
     pub remedy: String,
     #[serde(default)]
-    pub problems: Vec<passquorum_domain::config::Problem>,
+    pub problems: Vec<passquorum_domain::config::ConfigProblem>,
 }
 
 impl ApiProblem {
@@ -61,7 +61,7 @@ impl ApiProblem {
     /// Names the command that shows what there is, if the request to this path found nothing.
     fn at(self, path: &str) -> Self {
         let path = path.trim_start_matches("/api/v1/");
-        match IF_NOT_FOUND.iter().find(|(start, _)| path.starts_with(start)) {
+        match NOT_FOUND_HINTS.iter().find(|(start, _)| path.starts_with(start)) {
             Some((_, remedy)) if self.code == ErrorCode::NotFound.as_str() => {
                 Self { remedy: (*remedy).to_owned(), ..self }
             }
@@ -115,9 +115,9 @@ pub enum ClientError {
     #[error("{0}")]
     Refused(ApiProblem),
     #[error(transparent)]
-    Ask(#[from] AskError),
-    #[error("the node did not answer within {} seconds; read its log, and run: passquorum doctor --check", DEADLINE.as_secs())]
-    NoAnswer,
+    Http(#[from] HttpRequestError),
+    #[error("the node did not answer within {} seconds; read its log, and run: passquorum doctor --check", REQUEST_TIMEOUT.as_secs())]
+    Timeout,
     /// The request cannot be written, or the answer cannot be read.
     #[error("the node's answer does not match this program ({0}); use the release that the node runs")]
     Mismatch(String),
@@ -129,18 +129,18 @@ impl ClientError {
     pub fn is_outage(&self) -> bool {
         match self {
             Self::NoNode { .. } | Self::NotAllowed { .. } | Self::Mismatch(_) => false,
-            Self::NotRunning { .. } | Self::Refused(_) | Self::Ask(_) | Self::NoAnswer => true,
+            Self::NotRunning { .. } | Self::Refused(_) | Self::Http(_) | Self::Timeout => true,
         }
     }
 }
 
 /// The client of the node in one data directory.
 #[derive(Debug, Clone)]
-pub struct Client {
+pub struct LocalClient {
     data: DataDir,
 }
 
-impl Client {
+impl LocalClient {
     /// Does not connect yet.
     #[must_use]
     pub fn of(data: DataDir) -> Self {
@@ -189,19 +189,24 @@ impl Client {
 
     /// Sends a request with a JSON body and returns the answer as a stream, for answers of any length. An error
     /// answer becomes an error.
-    pub async fn stream(&self, path: &str, body: &serde_json::Value) -> Result<Download, ClientError> {
+    pub async fn stream(&self, path: &str, body: &serde_json::Value) -> Result<DownloadStream, ClientError> {
         self.download(Method::POST, path, body.to_string().into_bytes()).await
     }
 
     /// Does the same without a request body.
-    pub async fn stream_get(&self, path: &str) -> Result<Download, ClientError> {
+    pub async fn stream_get(&self, path: &str) -> Result<DownloadStream, ClientError> {
         self.download(Method::GET, path, Vec::new()).await
     }
 
-    async fn download(&self, method: Method, path: &str, body: Vec<u8>) -> Result<Download, ClientError> {
+    async fn download(
+        &self,
+        method: Method,
+        path: &str,
+        body: Vec<u8>,
+    ) -> Result<DownloadStream, ClientError> {
         let answer = timely(self.begin(method, path, &[], body)).await?;
         if answer.status().is_success() {
-            return Ok(Download(answer));
+            return Ok(DownloadStream(answer));
         }
         let answer = timely(async { Ok(answer.whole().await?) }).await?;
         Err(ClientError::Refused(ApiProblem::read(answer.status(), answer.body())))
@@ -227,7 +232,7 @@ impl Client {
         path: &str,
         headers: &[(http::HeaderName, &str)],
         body: Vec<u8>,
-    ) -> Result<Answer, ClientError> {
+    ) -> Result<StreamingResponse, ClientError> {
         let stream = UnixStream::connect(self.data.socket()).await;
         let stream = stream.map_err(|source| self.silence(source))?;
         let mut request = Request::builder().method(method).uri(path).header(http::header::HOST, "localhost");
@@ -245,9 +250,9 @@ impl Client {
 }
 
 /// A body that arrives in pieces.
-pub struct Download(Answer);
+pub struct DownloadStream(StreamingResponse);
 
-impl Download {
+impl DownloadStream {
     #[must_use]
     pub fn has_header(&self, name: &str) -> bool {
         self.0.has_header(name)
@@ -260,7 +265,7 @@ impl Download {
 }
 
 async fn timely<T>(asked: impl Future<Output = Result<T, ClientError>>) -> Result<T, ClientError> {
-    tokio::time::timeout(DEADLINE, asked).await.map_err(|_| ClientError::NoAnswer)?
+    tokio::time::timeout(REQUEST_TIMEOUT, asked).await.map_err(|_| ClientError::Timeout)?
 }
 
 fn json<T: DeserializeOwned>(answer: &Response<Bytes>) -> Result<T, ClientError> {
@@ -274,7 +279,7 @@ mod tests {
     #[test]
     fn a_node_that_was_never_made_one_that_is_closed_to_this_user_and_one_that_is_stopped_are_told_apart() {
         let folder = tempfile::tempdir().unwrap();
-        let client = |dir: &str| Client::of(DataDir::at(&folder.path().join(dir)));
+        let client = |dir: &str| LocalClient::of(DataDir::at(&folder.path().join(dir)));
         let silence = |dir: &str, kind: io::ErrorKind| client(dir).silence(kind.into());
         std::fs::create_dir(folder.path().join("made")).unwrap();
         std::fs::write(folder.path().join("made/node.toml"), "").unwrap();

@@ -44,11 +44,11 @@ mod workflows;
 #[cfg(any(test, fuzzing))]
 pub(crate) use {demo::Mailbox, profiles::fuzzing};
 
-use crate::cli::args::{Cli, Command, Output, PolicyCommand};
+use crate::cli::args::{Cli, CliCommand, OutputArgs, PolicyCommand};
 use crate::cli::client::ClientError;
 use crate::host::data_dir::DataDir;
 use crate::server::compose::StartError;
-use crate::server::supervise::Failed;
+use crate::server::supervise::FatalNodeError;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
@@ -61,33 +61,33 @@ use tokio::runtime::Runtime;
 
 /// The exit codes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Exit {
+pub enum CliExitCode {
     /// 0: done.
-    Done,
+    Success,
     /// 1: failed.
     Failed,
     /// 2: not now; the same command may work later.
-    NotNow,
+    Unavailable,
     /// 2: `config plan`, or a dry run of `workflows import`, found something that would change.
     Differs,
     /// 1: `status --check` found a warning, or `policy audit --check` a weak way in.
-    Warns,
+    Warning,
     /// 2: `status --check` found that something does not work.
-    Wrong,
+    Critical,
     /// 3: either check could not find out.
-    NotKnown,
+    Unknown,
     /// 64 (`EX_USAGE` of sysexits): the command line is wrong.
     Usage,
 }
 
-impl Exit {
+impl CliExitCode {
     #[must_use]
     pub fn code(self) -> u8 {
         match self {
-            Self::Done => 0,
-            Self::Failed | Self::Warns => 1,
-            Self::NotNow | Self::Differs | Self::Wrong => 2,
-            Self::NotKnown => 3,
+            Self::Success => 0,
+            Self::Failed | Self::Warning => 1,
+            Self::Unavailable | Self::Differs | Self::Critical => 2,
+            Self::Unknown => 3,
             Self::Usage => 64,
         }
     }
@@ -95,27 +95,27 @@ impl Exit {
 
 /// Why a command failed.
 #[derive(Debug)]
-pub struct Failure {
-    pub exit: Exit,
+pub struct CliError {
+    pub exit: CliExitCode,
     /// The text for the operator.
     pub message: String,
 }
 
-impl Failure {
+impl CliError {
     fn usage(message: impl Into<String>) -> Self {
-        Self { exit: Exit::Usage, message: message.into() }
+        Self { exit: CliExitCode::Usage, message: message.into() }
     }
 
     fn failed(message: impl Into<String>) -> Self {
-        Self { exit: Exit::Failed, message: message.into() }
+        Self { exit: CliExitCode::Failed, message: message.into() }
     }
 
     fn not_now(message: impl Into<String>) -> Self {
-        Self { exit: Exit::NotNow, message: message.into() }
+        Self { exit: CliExitCode::Unavailable, message: message.into() }
     }
 }
 
-impl<E: std::error::Error> From<E> for Failure
+impl<E: std::error::Error> From<E> for CliError
 where
     E: 'static,
 {
@@ -123,75 +123,78 @@ where
         let seen: &dyn std::error::Error = &error;
         let asked = match seen.downcast_ref::<ClientError>() {
             Some(ClientError::Refused(problem)) => problem.is_temporary(),
-            Some(ClientError::NoAnswer) => true,
+            Some(ClientError::Timeout) => true,
             _ => false,
         };
         let temporary = asked
             || seen.downcast_ref::<StartError>().is_some_and(StartError::is_temporary)
-            || seen.downcast_ref::<Failed>().is_some_and(Failed::is_temporary);
-        Self { exit: if temporary { Exit::NotNow } else { Exit::Failed }, message: error.to_string() }
+            || seen.downcast_ref::<FatalNodeError>().is_some_and(FatalNodeError::is_temporary);
+        Self {
+            exit: if temporary { CliExitCode::Unavailable } else { CliExitCode::Failed },
+            message: error.to_string(),
+        }
     }
 }
 
 /// Runs the command line and returns the exit code. Messages for the operator go to standard error.
 #[must_use]
-pub fn run(cli: Cli, manual: &'static [ManualPage]) -> Exit {
+pub fn run(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
     match Runtime::new() {
         Ok(runtime) => runtime.block_on(dispatch(cli, manual)),
         Err(error) => {
             log(&format!("passquorum: cannot start a thread on this host: {error}"));
-            Exit::Failed
+            CliExitCode::Failed
         }
     }
 }
 
-async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> Exit {
+async fn dispatch(cli: Cli, manual: &'static [ManualPage]) -> CliExitCode {
     let done = match cli.command {
-        Command::Demo(args) => demo::run(args).await,
-        Command::Init(args) => init::run(args).await,
-        Command::Join(args) => join::run(args).await,
-        Command::Run(args) => run::run(&args, manual).await,
-        Command::Status(args) => return ended(status::run(&args).await),
-        Command::Token(command) => token::run(command).await,
-        Command::Node(command) => node::run(command).await,
-        Command::Keys(command) => keys::run(command).await,
-        Command::Mail(command) => mail::run(command).await,
-        Command::Factors(command) => factors::run(command).await,
-        Command::Tasks(command) => tasks::run(command).await,
-        Command::Reports(command) => reports::run(command).await,
-        Command::History(command) => history::run(command).await,
-        Command::Upgrade(command) => upgrade::run(command).await,
-        Command::Replace(args) => token::replace(&args).await,
-        Command::Config(command) => return ended(config::run(command).await),
-        Command::Connection(command) => connection::run(command).await,
-        Command::Directory(command) => directory::run(command).await,
-        Command::Profiles(command) => profiles::run(command).await,
-        Command::Methods(command) => profiles::methods::run(command).await,
-        Command::Breaches(command) => return ended(breaches::run(&command)),
-        Command::Passwords(command) => passwords::run(command).await,
-        Command::ConnectedSystem(command) => return ended(connected_systems::run(command).await),
-        Command::Computers(command) => offline::computers(command).await,
-        Command::Offline(command) => offline::run(command).await,
-        Command::Policy(PolicyCommand::Add(args)) => first_steps::add_policy(args).await,
-        Command::Policy(PolicyCommand::Audit(args)) => policy_audit::run(&args).await,
-        Command::Policy(PolicyCommand::Explain(args)) => explain::run(&args).await,
-        Command::Policy(PolicyCommand::Users(args)) => profiles::count_users(&args).await,
-        Command::Workflows(command) => return ended(workflows::run(command).await),
-        Command::Access(command) => first_steps::access(command).await,
-        Command::Backup(args) => backup::run(args).await,
-        Command::Restore(args) => restore::run(args).await,
-        Command::Recover(args) => recover::run(&args).await,
-        Command::Drill(args) => drill::run(args).await,
-        Command::Spe(command) => return ended(spe::run(command).await),
-        Command::Doctor(args) => return ended(doctor::run(&args).await),
-        Command::Completion(args) => manual::completion(&args),
-        Command::Manual(args) => manual::pages(&args),
-        Command::RunScript => script::run(),
+        CliCommand::Demo(args) => demo::run(args).await,
+        CliCommand::Init(args) => init::run(args).await,
+        CliCommand::Join(args) => join::run(args).await,
+        CliCommand::Run(args) => run::run(&args, manual).await,
+        CliCommand::Status(args) => return ended(status::run(&args).await),
+        CliCommand::Token(command) => token::run(command).await,
+        CliCommand::Node(command) => node::run(command).await,
+        CliCommand::Keys(command) => keys::run(command).await,
+        CliCommand::Mail(command) => mail::run(command).await,
+        CliCommand::Factors(command) => factors::run(command).await,
+        CliCommand::Tasks(command) => tasks::run(command).await,
+        CliCommand::Reports(command) => reports::run(command).await,
+        CliCommand::History(command) => history::run(command).await,
+        CliCommand::Upgrade(command) => upgrade::run(command).await,
+        CliCommand::Replace(args) => token::replace(&args).await,
+        CliCommand::Config(command) => return ended(config::run(command).await),
+        CliCommand::Connection(command) => connection::run(command).await,
+        CliCommand::Directory(command) => directory::run(command).await,
+        CliCommand::Profiles(command) => profiles::run(command).await,
+        CliCommand::Methods(command) => profiles::methods::run(command).await,
+        CliCommand::Breaches(command) => return ended(breaches::run(&command)),
+        CliCommand::Passwords(command) => passwords::run(command).await,
+        CliCommand::ConnectedSystem(command) => return ended(connected_systems::run(command).await),
+        CliCommand::Computers(command) => offline::computers(command).await,
+        CliCommand::Offline(command) => offline::run(command).await,
+        CliCommand::Policy(PolicyCommand::Add(args)) => first_steps::add_policy(args).await,
+        CliCommand::Policy(PolicyCommand::Audit(args)) => policy_audit::run(&args).await,
+        CliCommand::Policy(PolicyCommand::Explain(args)) => explain::run(&args).await,
+        CliCommand::Policy(PolicyCommand::Users(args)) => profiles::count_users(&args).await,
+        CliCommand::Workflows(command) => return ended(workflows::run(command).await),
+        CliCommand::Access(command) => first_steps::access(command).await,
+        CliCommand::Backup(args) => backup::run(args).await,
+        CliCommand::Restore(args) => restore::run(args).await,
+        CliCommand::Recover(args) => recover::run(&args).await,
+        CliCommand::Drill(args) => drill::run(args).await,
+        CliCommand::Spe(command) => return ended(spe::run(command).await),
+        CliCommand::Doctor(args) => return ended(doctor::run(&args).await),
+        CliCommand::Completion(args) => manual::completion(&args),
+        CliCommand::Manual(args) => manual::pages(&args),
+        CliCommand::RunScript => script::run(),
     };
-    ended(done.map(|()| Exit::Done))
+    ended(done.map(|()| CliExitCode::Success))
 }
 
-fn ended(done: Result<Exit, Failure>) -> Exit {
+fn ended(done: Result<CliExitCode, CliError>) -> CliExitCode {
     match done {
         Ok(exit) => exit,
         Err(failure) => {
@@ -216,17 +219,17 @@ fn tell_warnings(changed: &Value) {
 }
 
 /// Prints a line of the result on standard output.
-fn answer(line: &str) -> Result<(), Failure> {
+fn answer(line: &str) -> Result<(), CliError> {
     let mut out = std::io::stdout();
-    writeln!(out, "{line}").and_then(|()| out.flush()).map_err(Failure::from)
+    writeln!(out, "{line}").and_then(|()| out.flush()).map_err(CliError::from)
 }
 
 /// Prints the node's answer as JSON, or in the lines that `in_words` makes of it.
 fn print<T: DeserializeOwned>(
-    output: &Output,
+    output: &OutputArgs,
     answered: Value,
-    in_words: impl FnOnce(T) -> Result<Vec<String>, Failure>,
-) -> Result<(), Failure> {
+    in_words: impl FnOnce(T) -> Result<Vec<String>, CliError>,
+) -> Result<(), CliError> {
     if output.json {
         return answer(&answered.to_string());
     }
@@ -238,7 +241,7 @@ fn day(at: Timestamp) -> String {
 }
 
 /// Finds the domain connection with this alias, in upper or lower case.
-fn connection_of<'a>(config: &'a RealmConfig, alias: &str) -> Result<&'a DomainConnection, Failure> {
+fn connection_of<'a>(config: &'a RealmConfig, alias: &str) -> Result<&'a DomainConnection, CliError> {
     let found = passquorum_text::named(&config.connections, |connection| &connection.alias, alias);
     found.ok_or_else(|| {
         let known: Vec<_> = config.connections.iter().map(|connection| plain(&connection.alias)).collect();
@@ -247,12 +250,12 @@ fn connection_of<'a>(config: &'a RealmConfig, alias: &str) -> Result<&'a DomainC
         } else {
             format!("there are: {}", known.join(", "))
         };
-        Failure::usage(format!("--alias {alias}: no domain connection has this alias; {known}"))
+        CliError::usage(format!("--alias {alias}: no domain connection has this alias; {known}"))
     })
 }
 
 /// The data directory with an absolute path.
-fn data_dir(dir: &Path) -> Result<DataDir, Failure> {
+fn data_dir(dir: &Path) -> Result<DataDir, CliError> {
     Ok(DataDir::at(&std::path::absolute(dir)?))
 }
 

@@ -3,24 +3,24 @@
 //! DNS only names the servers to try. Each server still has to prove its identity with the pin in the token.
 
 use crate::config::SiteUrl;
-use passquorum_ad_sync::{Names, NamesError, Service};
+use passquorum_ad_sync::{DnsError, DnsResolver, SrvTarget};
 
 /// The name of the service (RFC 6335).
-const SERVICE: &str = "_passquorum._tcp";
+const SRV_SERVICE_NAME: &str = "_passquorum._tcp";
 
 #[derive(Debug, thiserror::Error)]
 #[error("{0}; correct the DNS records, or use --server")]
-pub(crate) struct DiscoveryError(#[from] NamesError);
+pub(crate) struct DiscoveryError(#[from] DnsError);
 
 /// The sites of a domain in the order of their priority, according to this host's DNS servers. A node joins only
 /// once, so weights are ignored.
 pub(crate) async fn sites(domain: &str) -> Result<Vec<SiteUrl>, DiscoveryError> {
-    let name = format!("{SERVICE}.{}.", domain.trim_end_matches('.'));
-    let sites: Vec<_> = Names::of_host().services(&name).await?.iter().filter_map(url).collect();
-    if sites.is_empty() { Err(NamesError::Empty(name).into()) } else { Ok(sites) }
+    let name = format!("{SRV_SERVICE_NAME}.{}.", domain.trim_end_matches('.'));
+    let sites: Vec<_> = DnsResolver::of_host().services(&name).await?.iter().filter_map(url).collect();
+    if sites.is_empty() { Err(DnsError::Empty(name).into()) } else { Ok(sites) }
 }
 
-fn url(service: &Service) -> Option<SiteUrl> {
+fn url(service: &SrvTarget) -> Option<SiteUrl> {
     format!("https://{}:{}", service.host, service.port).parse().ok()
 }
 
@@ -30,7 +30,7 @@ mod tests {
 
     #[test]
     fn a_site_is_reached_at_the_port_that_its_record_tells() {
-        let service = |host: &str| Service { host: host.to_owned(), port: 8443 };
+        let service = |host: &str| SrvTarget { host: host.to_owned(), port: 8443 };
         assert_eq!(url(&service("one.example.com")).unwrap().as_str(), "https://one.example.com:8443");
         assert_eq!(url(&service("not a host")), None);
     }

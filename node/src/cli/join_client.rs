@@ -6,15 +6,15 @@
 //! that the host of a learner cannot collect tokens.
 
 use crate::config::SiteUrl;
-use crate::http::connection::{AskError, ask};
-use crate::keys::authority::pin_of;
+use crate::http::connection::{HttpRequestError, ask};
+use crate::keys::ca::pin_of;
 use crate::keys::site_tls::JOIN_SERVER_NAME;
 use crate::keys::token::JoinTokenText;
 use bytes::Bytes;
 use http::Request;
 use http_body_util::Full;
-use passquorum_domain::ports::{JoinGrant, JoinRequest, STORAGE_ENGINE, SUPPORTED_LEVEL};
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::ports::{JoinGrant, JoinRequest, STORAGE_ENGINE_HEADER, SUPPORTED_LEVEL_HEADER};
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_raft::net::{Net as _, TcpNet};
@@ -31,7 +31,7 @@ use std::time::Duration;
 use tokio_rustls::TlsConnector;
 use zeroize::Zeroizing;
 
-const DEADLINE: Duration = Duration::from_secs(30);
+const JOIN_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Why the node could not join.
 #[derive(Debug, thiserror::Error)]
@@ -47,13 +47,13 @@ pub(crate) enum JoinError {
     #[error(
         "{0} did not answer in time; check with `passquorum node list` there whether the node was admitted"
     )]
-    NoAnswer(String),
+    Timeout(String),
     #[error(transparent)]
-    Ask(#[from] AskError),
+    Http(#[from] HttpRequestError),
     #[error("{0}")]
     Refused(crate::cli::client::ApiProblem),
     #[error("{0} sent an answer that this program cannot read")]
-    BadAnswer(String),
+    InvalidResponse(String),
 }
 
 /// Sends the token to a voter and returns what the voter grants.
@@ -71,16 +71,16 @@ pub(crate) async fn join(
         let connector = TlsConnector::from(pinned(token.pin).map_err(|e| untrusted(io::Error::other(e)))?);
         let sni = ServerName::try_from(JOIN_SERVER_NAME).map_err(|e| untrusted(io::Error::other(e)))?;
         let stream = connector.connect(sni, tcp).await.map_err(untrusted)?;
-        let bad_answer = || JoinError::BadAnswer(name.clone());
+        let bad_answer = || JoinError::InvalidResponse(name.clone());
         let body = Zeroizing::new(serde_json::to_vec(request).map_err(|_| bad_answer())?);
         let mut request = Request::post("/api/v1/join");
         if let Some(engine) = engine {
-            request = request.header(STORAGE_ENGINE, engine.to_string());
+            request = request.header(STORAGE_ENGINE_HEADER, engine.to_string());
         }
         let request = request
             .header(http::header::HOST, &name)
             .header(http::header::CONTENT_TYPE, "application/json")
-            .header(SUPPORTED_LEVEL, FeatureLevel::CURRENT.number())
+            .header(SUPPORTED_LEVEL_HEADER, FeatureLevel::CURRENT.number())
             .body(Full::new(Bytes::copy_from_slice(&body)))
             .map_err(|_| bad_answer())?;
         let answer = ask(stream, request).await?;
@@ -90,12 +90,12 @@ pub(crate) async fn join(
             Err(JoinError::Refused(crate::cli::client::ApiProblem::read(answer.status(), answer.body())))
         }
     };
-    tokio::time::timeout(DEADLINE, work).await.unwrap_or_else(|_| Err(JoinError::NoAnswer(name.clone())))
+    tokio::time::timeout(JOIN_TIMEOUT, work).await.unwrap_or_else(|_| Err(JoinError::Timeout(name.clone())))
 }
 
 fn pinned(pin: [u8; 32]) -> Result<Arc<rustls::ClientConfig>, rustls::Error> {
     let provider = Arc::new(ring::default_provider());
-    let verifier = Arc::new(PinnedAuthority { pin, provider: Arc::clone(&provider) });
+    let verifier = Arc::new(PinnedCaVerifier { pin, provider: Arc::clone(&provider) });
     let mut config = rustls::ClientConfig::builder_with_provider(provider)
         .with_protocol_versions(&[&rustls::version::TLS13])?
         .dangerous()
@@ -106,12 +106,12 @@ fn pinned(pin: [u8; 32]) -> Result<Arc<rustls::ClientConfig>, rustls::Error> {
 }
 
 #[derive(Debug)]
-struct PinnedAuthority {
+struct PinnedCaVerifier {
     pin: [u8; 32],
     provider: Arc<CryptoProvider>,
 }
 
-impl ServerCertVerifier for PinnedAuthority {
+impl ServerCertVerifier for PinnedCaVerifier {
     fn verify_server_cert(
         &self,
         end_entity: &CertificateDer<'_>,
@@ -133,7 +133,7 @@ impl ServerCertVerifier for PinnedAuthority {
             verify_server_cert_signed_by_trust_anchor(&parsed, &roots, &[], now, algorithms)
         })?;
         match PeerIdentity::of_certificate(end_entity) {
-            Ok(identity) if identity.role == Role::Voter => Ok(ServerCertVerified::assertion()),
+            Ok(identity) if identity.role == NodeRole::Voter => Ok(ServerCertVerified::assertion()),
             _ => Err(refused(CertificateError::InvalidPurpose)),
         }
     }
@@ -166,7 +166,7 @@ impl ServerCertVerifier for PinnedAuthority {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::keys::authority::{Authority, NewAuthority, Validity, pin_of_pem, signing_request};
+    use crate::keys::ca::{CertificateAuthority, NewCa, ValidityPeriod, pin_of_pem, signing_request};
     use passquorum_domain::types::ids::{NodeId, RealmId};
     use passquorum_domain::types::time::{Span, Timestamp};
     use rustls_pki_types::pem::PemObject as _;
@@ -177,15 +177,15 @@ mod tests {
         CertificateDer::from_pem_slice(pem.as_bytes()).unwrap()
     }
 
-    fn chain(role: Role) -> (CertificateDer<'static>, String) {
+    fn chain(role: NodeRole) -> (CertificateDer<'static>, String) {
         let realm = RealmId(uuid::Uuid::from_u128(1));
-        let new = NewAuthority::create(realm, NOW).unwrap();
-        let authority = Authority::open(&new.certificate, &new.key).unwrap();
+        let new = NewCa::create(realm, NOW).unwrap();
+        let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
         let csr = signing_request(&rcgen::KeyPair::generate().unwrap()).unwrap();
         let identity = PeerIdentity { realm, epoch: 1, node: NodeId(1), role };
         (
             der(&authority
-                .sign(&csr, &identity, &[], [1; 16], Validity::lasting(NOW, Span::hours(24)))
+                .sign(&csr, &identity, &[], [1; 16], ValidityPeriod::lasting(NOW, Span::hours(24)))
                 .unwrap()),
             new.certificate,
         )
@@ -201,7 +201,7 @@ mod tests {
         end: &CertificateDer<'_>,
         rest: &[CertificateDer<'_>],
     ) -> bool {
-        let verifier = PinnedAuthority { pin, provider: Arc::new(ring::default_provider()) };
+        let verifier = PinnedCaVerifier { pin, provider: Arc::new(ring::default_provider()) };
         let name = ServerName::try_from(JOIN_SERVER_NAME).unwrap();
         let now = UnixTime::since_unix_epoch(Duration::from_millis(now.0));
         verifier.verify_server_cert(end, rest, &name, &[], now).is_ok()
@@ -209,7 +209,7 @@ mod tests {
 
     #[test]
     fn only_a_voter_under_the_pinned_authority_is_trusted_with_a_token() {
-        let (voter, authority) = chain(Role::Voter);
+        let (voter, authority) = chain(NodeRole::Voter);
         let pin = pin_of_pem(&authority).unwrap();
         let rest = [der(&authority)];
         assert!(verify(pin, &voter, &rest));
@@ -217,10 +217,10 @@ mod tests {
         assert!(!verify_at(NOW.plus(Span::hours(25)), pin, &voter, &rest), "it has ended");
         assert!(!verify([0; 32], &voter, &rest), "another pin");
         assert!(!verify(pin, &voter, &[]), "the authority is not presented");
-        let (stranger, other) = chain(Role::Voter);
+        let (stranger, other) = chain(NodeRole::Voter);
         assert!(!verify(pin, &stranger, &[der(&other)]), "another realm");
         assert!(!verify(pin, &stranger, &[der(&authority)]), "not signed by the authority it presents");
-        let (dmz, authority) = chain(Role::DmzLearner);
+        let (dmz, authority) = chain(NodeRole::DmzLearner);
         assert!(!verify(pin_of_pem(&authority).unwrap(), &dmz, &[der(&authority)]), "not a voter");
     }
 }

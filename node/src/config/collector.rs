@@ -14,18 +14,18 @@ pub struct OtlpSettings {
     pub ca: Option<PathBuf>,
     /// A file of mode 0600 with headers for each request, which may contain secrets.
     pub headers: Option<PathBuf>,
-    pub send: Signals,
+    pub send: OtlpSignals,
 }
 
 /// What is sent to the collector: at least one of the two.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Signals {
+pub struct OtlpSignals {
     pub logs: bool,
     /// Spans of requests, commands and directory calls.
     pub traces: bool,
 }
 
-impl Default for Signals {
+impl Default for OtlpSignals {
     fn default() -> Self {
         Self { logs: true, traces: true }
     }
@@ -49,26 +49,26 @@ pub struct CollectorUrl {
 #[error(
     "use http://HOST:PORT or https://HOST:PORT, optionally with a path, but without user, query and fragment"
 )]
-pub struct BadCollector;
+pub struct ParseCollectorUrlError;
 
 impl FromStr for CollectorUrl {
-    type Err = BadCollector;
+    type Err = ParseCollectorUrlError;
 
-    fn from_str(text: &str) -> Result<Self, BadCollector> {
+    fn from_str(text: &str) -> Result<Self, ParseCollectorUrlError> {
         let text = text.trim_end_matches('/');
-        let uri: Uri = text.parse().map_err(|_| BadCollector)?;
-        let authority = uri.authority().ok_or(BadCollector)?;
+        let uri: Uri = text.parse().map_err(|_| ParseCollectorUrlError)?;
+        let authority = uri.authority().ok_or(ParseCollectorUrlError)?;
         let (is_secure, default) = match uri.scheme() {
             Some(scheme) if *scheme == Scheme::HTTPS => (true, 443),
             Some(scheme) if *scheme == Scheme::HTTP => (false, 80),
-            _ => return Err(BadCollector),
+            _ => return Err(ParseCollectorUrlError),
         };
         let host = authority.host().trim_start_matches('[').trim_end_matches(']').to_owned();
         let port = authority.port_u16().unwrap_or(default);
         let has_port = authority.as_str().len() > authority.host().len();
         let is_odd = authority.as_str().contains('@') || text.contains(['?', '#']);
         if is_odd || host.is_empty() || port == 0 || (has_port && authority.port_u16().is_none()) {
-            return Err(BadCollector);
+            return Err(ParseCollectorUrlError);
         }
         let path = uri.path().trim_end_matches('/').to_owned();
         Ok(Self { text: text.to_owned(), is_secure, host, port, authority: authority.to_string(), path })
@@ -145,7 +145,7 @@ mod tests {
             "https://collector:x",
             "/v1/logs",
         ] {
-            assert_eq!(text.parse::<CollectorUrl>(), Err(BadCollector), "{text}");
+            assert_eq!(text.parse::<CollectorUrl>(), Err(ParseCollectorUrlError), "{text}");
         }
     }
 }

@@ -10,7 +10,7 @@ pub use write::render;
 
 use super::{
     AdSite, HostPort, LogFileSettings, LogFormat, LogSettings, NodeConfig, RaftTiming, ServedSite,
-    SiteCertificate, SiteConnections, SiteUrl, VoterPolicy, span,
+    SiteCertificate, SiteConnectionLimits, SiteUrl, VoterPolicy, span,
 };
 use crate::host::bounded_file;
 use crate::host::data_dir::DataDir;
@@ -22,22 +22,22 @@ use std::time::Duration;
 use toml::Value;
 
 /// Each connection takes some tens of KiB.
-const MOST_CONNECTIONS: usize = 65_536;
+const MAX_CONNECTIONS: usize = 65_536;
 /// The largest log file, in MiB.
-const MOST_LOG_MIB: usize = 1024;
-const MOST_LOG_FILES: usize = 100;
-const DNS: u16 = 53;
+const MAX_LOG_MIB: usize = 1024;
+const MAX_LOG_FILES: usize = 100;
+const DNS_PORT: u16 = 53;
 const MIB: u64 = 1024 * 1024;
 const MINUTE: Duration = Duration::from_secs(60);
 const DAYS_90: Duration = Duration::from_secs(90 * 24 * 60 * 60);
 
 /// Why `node.toml` cannot be used.
 #[derive(Debug, thiserror::Error)]
-pub enum FileError {
+pub enum ConfigFileError {
     #[error("{0} does not exist; create a node with `passquorum init` or `passquorum join`")]
-    Absent(PathBuf),
+    NotFound(PathBuf),
     #[error("{path}: {why}")]
-    NotText { path: PathBuf, why: passquorum_text::NotText },
+    NotText { path: PathBuf, why: passquorum_text::DecodeTextError },
     #[error("{path}: {source}")]
     Unreadable { path: PathBuf, source: std::io::Error },
     #[error("{path} is not valid TOML: {message}")]
@@ -63,27 +63,27 @@ fn list(problems: &[KeyProblem]) -> String {
         .join("\n")
 }
 
-pub fn load(data: &DataDir) -> Result<NodeConfig, FileError> {
+pub fn load(data: &DataDir) -> Result<NodeConfig, ConfigFileError> {
     let path = data.settings();
     let saved = bounded_file::read(&path).map_err(|source| match source.kind() {
-        std::io::ErrorKind::NotFound => FileError::Absent(path.clone()),
-        _ => FileError::Unreadable { path: path.clone(), source },
+        std::io::ErrorKind::NotFound => ConfigFileError::NotFound(path.clone()),
+        _ => ConfigFileError::Unreadable { path: path.clone(), source },
     })?;
-    let decoded = passquorum_text::decode(&saved).map_err(|why| FileError::NotText { path, why })?;
+    let decoded = passquorum_text::decode(&saved).map_err(|why| ConfigFileError::NotText { path, why })?;
     from_toml(data, &decoded.text)
 }
 
-pub(crate) fn from_toml(data: &DataDir, text: &str) -> Result<NodeConfig, FileError> {
+pub(crate) fn from_toml(data: &DataDir, text: &str) -> Result<NodeConfig, ConfigFileError> {
     let path = data.settings();
     let table = text.parse::<toml::Table>().map_err(|error| {
         let message = with_lookalike(&error.to_string(), text, error.span().unwrap_or_default().start);
-        FileError::Syntax { path: path.clone(), message }
+        ConfigFileError::Syntax { path: path.clone(), message }
     })?;
-    parse(data.clone(), table).map_err(|problems| FileError::Keys { path, problems })
+    parse(data.clone(), table).map_err(|problems| ConfigFileError::Keys { path, problems })
 }
 
 fn parse(data: DataDir, table: toml::Table) -> Result<NodeConfig, Vec<KeyProblem>> {
-    let mut reader = Reader::new(table);
+    let mut reader = ConfigReader::new(table);
     let name = reader.required("name", |text| {
         let fits = (1..=100).contains(&text.chars().count()) && !text.chars().any(char::is_control);
         fits.then(|| text.to_owned()).ok_or("use 1 to 100 characters".to_owned())
@@ -138,7 +138,8 @@ fn parse(data: DataDir, table: toml::Table) -> Result<NodeConfig, Vec<KeyProblem
     let otlp = reader.otlp();
     let local_storage = reader.optional("legacy.local_storage", path);
     let name_servers = reader.list("directory.name_servers", |text| {
-        let with_port = text.parse().or_else(|_| text.parse::<IpAddr>().map(|ip| SocketAddr::new(ip, DNS)));
+        let with_port =
+            text.parse().or_else(|_| text.parse::<IpAddr>().map(|ip| SocketAddr::new(ip, DNS_PORT)));
         with_port.map_err(|_| format!("{text} is not an address such as 10.0.0.10 or 10.0.0.10:53"))
     });
     let directory_site = reader.optional("directory.site", |text| {
@@ -205,7 +206,7 @@ fn path(text: &str) -> Result<PathBuf, String> {
 }
 
 /// Takes the known keys out one by one. The keys that remain at the end are unknown.
-struct Reader {
+struct ConfigReader {
     values: BTreeMap<String, Value>,
     problems: Vec<KeyProblem>,
 }
@@ -215,7 +216,7 @@ fn whole_number(value: &Value) -> Option<i64> {
     value.as_integer().or_else(|| value.as_str()?.trim().parse().ok())
 }
 
-impl Reader {
+impl ConfigReader {
     fn new(table: toml::Table) -> Self {
         let mut values = BTreeMap::new();
         for (section, value) in table {
@@ -303,20 +304,20 @@ impl Reader {
         })
     }
 
-    fn site_connections(&mut self) -> SiteConnections {
-        let default = SiteConnections::default();
-        let in_all = self.count("site.connections", default.in_all, MOST_CONNECTIONS);
+    fn site_connections(&mut self) -> SiteConnectionLimits {
+        let default = SiteConnectionLimits::default();
+        let in_all = self.count("site.connections", default.in_all, MAX_CONNECTIONS);
         let per_source =
-            self.count("site.connections_per_source", default.per_source.min(in_all), MOST_CONNECTIONS);
+            self.count("site.connections_per_source", default.per_source.min(in_all), MAX_CONNECTIONS);
         if per_source > in_all {
             self.problem("site.connections_per_source", "use no more than site.connections".to_owned());
         }
-        SiteConnections { in_all, per_source }
+        SiteConnectionLimits { in_all, per_source }
     }
 
     fn log_file(&mut self) -> Option<LogFileSettings> {
-        let most_mib = self.count("log.file_mib", 16, MOST_LOG_MIB);
-        let keep = self.count("log.files_kept", 4, MOST_LOG_FILES);
+        let most_mib = self.count("log.file_mib", 16, MAX_LOG_MIB);
+        let keep = self.count("log.files_kept", 4, MAX_LOG_FILES);
         let path = self.optional("log.file", path)?;
         Some(LogFileSettings { path, most_bytes: most_mib as u64 * MIB, keep })
     }

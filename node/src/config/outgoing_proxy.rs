@@ -1,6 +1,6 @@
 //! The settings of the HTTP proxy through which a node reaches outside services.
 
-use passquorum_domain::types::address::{HostPort, Network};
+use passquorum_domain::types::address::{HostPort, IpNetwork};
 use std::fmt;
 use std::path::PathBuf;
 use std::str::FromStr;
@@ -26,7 +26,7 @@ pub enum ProxyException {
     /// A host, and all hosts below its name.
     Domain(String),
     /// Hosts that a URL names by their address. No name is resolved for this.
-    Addresses(Network),
+    Addresses(IpNetwork),
 }
 
 impl OutgoingProxy {

@@ -13,13 +13,13 @@ use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::config::*;
 use passquorum_domain::directory::{AdSite, DistinguishedName};
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
 use passquorum_domain::policy::helpdesk::{CallerCheck, CallerQuestions, CallerVerification};
 use passquorum_domain::policy::methods::MethodList;
-use passquorum_domain::policy::preset::Preset;
-use passquorum_domain::policy::qa::{QaPolicy, Question, QuestionKind};
+use passquorum_domain::policy::preset::PolicyPreset;
+use passquorum_domain::policy::qa::{QaPolicy, QuestionKind, SecurityQuestion};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::policy::workflow::*;
 use passquorum_domain::types::blob::Blob;
@@ -122,7 +122,7 @@ fn qa() -> impl Strategy<Value = QaPolicy> {
         Just(QuestionKind::Optional),
         Just(QuestionKind::Helpdesk)
     ];
-    let question = (uuid(), kind, text(), texts()).prop_map(|(id, kind, text, texts)| Question {
+    let question = (uuid(), kind, text(), texts()).prop_map(|(id, kind, text, texts)| SecurityQuestion {
         id: QuestionId(id),
         kind,
         text,
@@ -151,12 +151,16 @@ fn qa() -> impl Strategy<Value = QaPolicy> {
 
 fn workflow() -> impl Strategy<Value = Workflow> {
     let ask = prop_oneof![
-        Just(AskedQuestions::All),
-        (1_u32..9).prop_map(AskedQuestions::Random),
-        vec(uuid().prop_map(QuestionId), 1..4).prop_map(AskedQuestions::These),
+        Just(QuestionSelection::All),
+        (1_u32..9).prop_map(QuestionSelection::Random),
+        vec(uuid().prop_map(QuestionId), 1..4).prop_map(QuestionSelection::These),
     ];
-    let sort = prop::sample::select(vec![QuestionSort::Mandatory, QuestionSort::Optional, QuestionSort::Own]);
-    let too_few = prop_oneof![Just(TooFew::AskAll), Just(TooFew::Refuse)];
+    let sort = prop::sample::select(vec![
+        QuestionCategory::Mandatory,
+        QuestionCategory::Optional,
+        QuestionCategory::Own,
+    ]);
+    let too_few = prop_oneof![Just(TooFewQuestions::AskAll), Just(TooFewQuestions::Refuse)];
     let asks =
         (ask, btree_set(sort, 0..3), too_few, any::<bool>()).prop_map(|(ask, from, too_few, name_wrong)| {
             QuestionAuthentication { ask, from, too_few, name_wrong }
@@ -178,7 +182,7 @@ fn workflow() -> impl Strategy<Value = Workflow> {
     let to = [CodeAddress::Directory, CodeAddress::Private, CodeAddress::PrivateOrDirectory];
     let to = prop::sample::select(to.to_vec());
     let by_mail = (6_u8..=10, 1_u64..=30, to).prop_map(|(digits, minutes, to)| {
-        AuthenticationMethod::MailCode(MailCodeAuthentication { digits, life: Span::minutes(minutes), to })
+        AuthenticationMethod::MailCode(EmailCodeAuthentication { digits, life: Span::minutes(minutes), to })
     });
     let address = any::<bool>().prop_map(|required| {
         Activity::RegisterPrivateAddress(RegisterPrivateAddress { required, around: None })
@@ -210,7 +214,7 @@ fn workflow() -> impl Strategy<Value = Workflow> {
             descriptions,
             enabled,
             hidden,
-            notices: told.map(|(user, administrators)| Notices { user, administrators }),
+            notices: told.map(|(user, administrators)| NoticeRecipients { user, administrators }),
             activities: [
                 captcha,
                 Activity::AuthenticationMethods(AuthenticationMethods::any_of(
@@ -235,12 +239,12 @@ fn workflow() -> impl Strategy<Value = Workflow> {
 }
 
 fn reads() -> impl Strategy<Value = BTreeSet<UserAttribute>> {
-    let names = btree_set(prop::sample::select(UserAttribute::NAMES.to_vec()), 0..4);
+    let names = btree_set(prop::sample::select(UserAttribute::LDAP_NAMES.to_vec()), 0..4);
     names.prop_map(|names| names.into_iter().map(|name| name.parse().unwrap()).collect())
 }
 
-fn around() -> impl Strategy<Value = Hooks> {
-    (reads(), any::<bool>()).prop_map(|(reads, asks)| Hooks {
+fn around() -> impl Strategy<Value = ActivityHooks> {
+    (reads(), any::<bool>()).prop_map(|(reads, asks)| ActivityHooks {
         script: "fn post_load(run) {\n    refuse('No');\n}\n".to_owned(),
         reads,
         command: asks.then(|| "ask".parse().unwrap()),
@@ -297,11 +301,11 @@ fn asking_what_is_there(mut policy: ManagementPolicy) -> ManagementPolicy {
             },
             _ => continue,
         };
-        if let AskedQuestions::These(ids) = &mut settings.ask {
+        if let QuestionSelection::These(ids) = &mut settings.ask {
             let asked = policy.qa.questions.iter().filter(|question| question.kind != QuestionKind::Helpdesk);
             *ids = asked.take(ids.len()).map(|question| question.id).collect();
             if ids.is_empty() {
-                settings.ask = AskedQuestions::All;
+                settings.ask = QuestionSelection::All;
             }
         }
         settings.from.retain(|sort| policy.qa.registered(*sort) > 0);
@@ -328,9 +332,9 @@ fn enforcement() -> impl Strategy<Value = EnforcementRules> {
 }
 
 /// A policy that names connections by their place.
-type Placed = (ManagementPolicy, Vec<(usize, UserScope)>, Vec<(usize, DistinguishedName)>);
+type IndexedPolicy = (ManagementPolicy, Vec<(usize, UserScope)>, Vec<(usize, DistinguishedName)>);
 
-fn policy() -> impl Strategy<Value = Placed> {
+fn policy() -> impl Strategy<Value = IndexedPolicy> {
     let scope =
         (0_usize..3, dns(), dns(), dns(), dns()).prop_map(|(place, groups, ous, no_groups, no_ous)| {
             let scope = UserScope {
@@ -342,8 +346,8 @@ fn policy() -> impl Strategy<Value = Placed> {
             };
             (place, scope)
         });
-    let notices =
-        (any::<bool>(), any::<bool>()).prop_map(|(user, administrators)| Notices { user, administrators });
+    let notices = (any::<bool>(), any::<bool>())
+        .prop_map(|(user, administrators)| NoticeRecipients { user, administrators });
     let named = (uuid(), text(), vec(scope, 0..3), vec((0_usize..3, dn()), 0..3));
     let told = (notices, enforcement());
     (named, qa(), lockout(), vec(rule(), 0..3), vec(workflow(), 0..3), told, helpdesk()).prop_map(
@@ -401,7 +405,7 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
     let personal_data =
         prop::sample::select(vec![PersonalData::Shown, PersonalData::DisplayName, PersonalData::Hidden]);
     let identifier = proptest::option::of(("[a-z][a-zA-Z0-9-]{0,9}", text()));
-    let shown = btree_set(prop::sample::select(ShownAttribute::ALL.to_vec()), 0..3);
+    let shown = btree_set(prop::sample::select(VisibleAttribute::ALL.to_vec()), 0..3);
     let search = proptest::option::of((1_u32..=PersonSearch::MAX_USERS, shown));
     let logon = (any::<bool>(), identifier, search).prop_map(|(list_domains, identifier, search)| {
         let identifier = identifier.map(|(attribute, label)| LogonIdentifier { attribute, label });
@@ -423,7 +427,7 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
                 let role = |(place, group)| RoleScope { connection: id(place), group };
                 roles.into_iter().map(role).collect::<Vec<_>>()
             };
-            let scoped = |(mut policy, scopes, groups): Placed| {
+            let scoped = |(mut policy, scopes, groups): IndexedPolicy| {
                 let scope = |(place, scope)| UserScope { connection: id(place), ..scope };
                 policy.scope = scopes.into_iter().map(scope).collect();
                 policy.helpdesk.groups = roles(groups);
@@ -431,7 +435,7 @@ fn without_factors() -> impl Strategy<Value = RealmConfig> {
                 if let Some(rule) = &mut policy.enforcement.registration {
                     rule.except.clone_from(&policy.helpdesk.groups);
                 } else if policy.notices.user {
-                    Preset::Strict.apply(&mut policy, false);
+                    PolicyPreset::Strict.apply(&mut policy, false);
                     policy.first_password.enabled = true;
                     policy.first_password.address = "https://pw.example.com".parse().ok();
                     policy.safeguards.protected_groups.clone_from(&policy.helpdesk.groups);

@@ -20,14 +20,14 @@ pub(super) fn content<T: DeserializeOwned>(file: &str, text: &str) -> Result<T, 
 }
 
 /// The greatest number that each type of number without a sign holds.
-const GREATEST: [(&str, u64); 5] =
+const UNSIGNED_MAX_VALUES: [(&str, u64); 5] =
     [("u8", 0xff), ("u16", 0xffff), ("u32", 0xffff_ffff), ("u64", u64::MAX), ("usize", u64::MAX)];
 
 /// What the reader of TOML says, without the names that types have in programs.
 fn plain(message: &str) -> String {
     let message = message.trim().replace('\n', ", ");
     let Some((found, expected)) = message.rsplit_once(", expected ") else { return message };
-    match GREATEST.iter().find(|(name, _)| *name == expected) {
+    match UNSIGNED_MAX_VALUES.iter().find(|(name, _)| *name == expected) {
         Some((_, most)) => {
             format!("{found}, expected a whole number from 0 to {most}, without quotation marks")
         }

@@ -3,7 +3,7 @@
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::config::LdapsSettings;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::enforcement::EnforcementRules;
 use passquorum_domain::policy::first_password::FirstPasswordSettings;
 use passquorum_domain::policy::helpdesk::HelpdeskPolicy;
@@ -107,8 +107,8 @@ pub(super) struct PolicyFile {
     pub(super) lockout: LockoutSettings,
     #[serde(default)]
     pub(super) scope: Vec<UserScope>,
-    #[serde(default, skip_serializing_if = "Notices::is_usual")]
-    pub(super) notices: Notices,
+    #[serde(default, skip_serializing_if = "NoticeRecipients::is_usual")]
+    pub(super) notices: NoticeRecipients,
     #[serde(default, skip_serializing_if = "HelpdeskPolicy::is_usual")]
     pub(super) helpdesk: HelpdeskPolicy,
     #[serde(default, skip_serializing_if = "EnforcementRules::is_usual")]

@@ -1,21 +1,24 @@
 //! A tree on a disk. Writing leaves alone whatever is not part of a tree, such as a README or a repository's own
 //! folder; reading takes every `.toml` file outside hidden folders, so that no file is overlooked.
 
-use super::{FACTORS_FILE, HEAD, LANGUAGES_FILE, LOOKS_FILE, MAIL_FILE, PASSWORDS_FILE, Tree, WEBHOOKS_FILE};
-use passquorum_text::{NotText, decode};
+use super::{
+    BRANDING_FILE, ConfigTree, EMAIL_FILE, FACTORS_FILE, LANGUAGES_FILE, PASSWORDS_FILE, TREE_FILE,
+    WEBHOOKS_FILE,
+};
+use passquorum_text::{DecodeTextError, decode};
 use std::collections::BTreeMap;
 use std::io;
 use std::path::{Path, PathBuf};
 
 /// Bytes of all files together; far more than a configuration may have.
-const MOST_BYTES: u64 = 16 * 1024 * 1024;
+const MAX_TREE_BYTES: u64 = 16 * 1024 * 1024;
 
 /// A folder cannot be written or read as a tree.
 #[derive(Debug, thiserror::Error)]
 pub enum FolderError {
     /// There is something else in it.
     #[error("{0} is not empty and contains no exported configuration; name a new folder")]
-    Foreign(PathBuf),
+    NotEmpty(PathBuf),
     /// It is no tree.
     #[error(
         "{0} contains no exported configuration (tree.toml); create one with `passquorum config export --tree`"
@@ -30,7 +33,7 @@ pub enum FolderError {
         /// Which.
         path: PathBuf,
         /// Why.
-        why: NotText,
+        why: DecodeTextError,
     },
     /// It cannot be read or written.
     #[error("{path}: {source}")]
@@ -47,9 +50,9 @@ fn at<T>(path: &Path, result: io::Result<T>) -> Result<T, FolderError> {
 }
 
 /// Writes a tree into a new or empty folder, or in place of the tree that is there.
-pub fn write(folder: &Path, tree: &Tree) -> Result<(), FolderError> {
+pub fn write(folder: &Path, tree: &ConfigTree) -> Result<(), FolderError> {
     at(folder, std::fs::create_dir_all(folder))?;
-    if folder.join(HEAD).is_file() {
+    if folder.join(TREE_FILE).is_file() {
         let is_former = |path: &String| !tree.0.contains_key(path) && may_be_of_a_tree(path);
         for path in files(folder)?.into_iter().filter(|path| is_toml(path)).filter(is_former) {
             let path = folder.join(path);
@@ -59,7 +62,7 @@ pub fn write(folder: &Path, tree: &Tree) -> Result<(), FolderError> {
     } else if at(folder, std::fs::read_dir(folder))?
         .any(|entry| !entry.is_ok_and(|entry| is_hidden(&entry.path())))
     {
-        return Err(FolderError::Foreign(folder.to_owned()));
+        return Err(FolderError::NotEmpty(folder.to_owned()));
     }
     for (path, text) in &tree.0 {
         let path = folder.join(path);
@@ -74,15 +77,15 @@ pub fn write(folder: &Path, tree: &Tree) -> Result<(), FolderError> {
 /// Whether a tree may have a file of this name.
 fn may_be_of_a_tree(path: &str) -> bool {
     let always = ["general.toml", "administrators.toml", "helpdesk.toml"];
-    let at_times = [MAIL_FILE, LANGUAGES_FILE, LOOKS_FILE, WEBHOOKS_FILE, FACTORS_FILE, PASSWORDS_FILE];
+    let at_times = [EMAIL_FILE, LANGUAGES_FILE, BRANDING_FILE, WEBHOOKS_FILE, FACTORS_FILE, PASSWORDS_FILE];
     let in_folders = ["connections/", "policies/"].iter().any(|folder| path.starts_with(folder));
     in_folders || always.contains(&path) || at_times.contains(&path)
 }
 
 /// Writes only the file that says which revision the tree is.
-pub fn write_head(folder: &Path, tree: &Tree) -> Result<(), FolderError> {
-    let path = folder.join(HEAD);
-    let text = tree.0.get(HEAD).ok_or_else(|| FolderError::NoTree(folder.to_owned()))?;
+pub fn write_head(folder: &Path, tree: &ConfigTree) -> Result<(), FolderError> {
+    let path = folder.join(TREE_FILE);
+    let text = tree.0.get(TREE_FILE).ok_or_else(|| FolderError::NoTree(folder.to_owned()))?;
     at(&path, std::fs::write(&path, text))
 }
 
@@ -94,9 +97,9 @@ fn remove_empty(folder: &Path, file: &Path) {
 }
 
 /// Reads a tree. `warn` is told what was left out or assumed.
-pub fn read(folder: &Path, mut warn: impl FnMut(String)) -> Result<Tree, FolderError> {
+pub fn read(folder: &Path, mut warn: impl FnMut(String)) -> Result<ConfigTree, FolderError> {
     let mut tree = BTreeMap::new();
-    let mut left = MOST_BYTES;
+    let mut left = MAX_TREE_BYTES;
     let (names, mut ignored): (Vec<_>, Vec<_>) = files(folder)?.into_iter().partition(|name| is_toml(name));
     for name in names {
         let path = folder.join(&name);
@@ -110,14 +113,14 @@ pub fn read(folder: &Path, mut warn: impl FnMut(String)) -> Result<Tree, FolderE
         }
         tree.insert(name, decoded.text);
     }
-    if !tree.contains_key(HEAD) {
+    if !tree.contains_key(TREE_FILE) {
         return Err(FolderError::NoTree(folder.to_owned()));
     }
     if !ignored.is_empty() {
         ignored.sort();
         warn(format!("ignored, because the name does not end with .toml: {}", ignored.join(", ")));
     }
-    Ok(Tree(tree))
+    Ok(ConfigTree(tree))
 }
 
 fn is_toml(name: &str) -> bool {
@@ -155,8 +158,8 @@ fn is_hidden(path: &Path) -> bool {
 mod tests {
     use super::*;
 
-    fn tree(files: &[&str]) -> Tree {
-        Tree(files.iter().map(|path| ((*path).to_owned(), format!("# {path}\n"))).collect())
+    fn tree(files: &[&str]) -> ConfigTree {
+        ConfigTree(files.iter().map(|path| ((*path).to_owned(), format!("# {path}\n"))).collect())
     }
 
     #[test]
@@ -185,15 +188,15 @@ mod tests {
     fn a_tree_is_the_same_with_the_line_ends_and_encodings_of_other_systems() {
         let folder = tempfile::tempdir().unwrap();
         let text = "name = 'Größe'\nmany = \'\'\'\none\ntwo\n\'\'\'\n";
-        let tree = Tree([(HEAD.to_owned(), text.to_owned())].into());
+        let tree = ConfigTree([(TREE_FILE.to_owned(), text.to_owned())].into());
         write(folder.path(), &tree).unwrap();
         let windows = text.replace('\n', "\r\n");
         let utf16 = format!("\u{feff}{windows}").encode_utf16().flat_map(u16::to_le_bytes).collect();
         for saved in [windows.clone().into_bytes(), format!("\u{feff}{text}").into_bytes(), utf16] {
-            std::fs::write(folder.path().join(HEAD), saved).unwrap();
+            std::fs::write(folder.path().join(TREE_FILE), saved).unwrap();
             assert_eq!(read(folder.path(), drop).unwrap(), tree);
         }
-        std::fs::write(folder.path().join(HEAD), "one = \0 1").unwrap();
+        std::fs::write(folder.path().join(TREE_FILE), "one = \0 1").unwrap();
         assert!(
             read(folder.path(), drop)
                 .unwrap_err()
@@ -206,7 +209,7 @@ mod tests {
     fn a_folder_with_something_else_in_it_is_neither_written_nor_read() {
         let folder = tempfile::tempdir().unwrap();
         std::fs::write(folder.path().join("other.toml"), "").unwrap();
-        assert!(matches!(write(folder.path(), &tree(&["tree.toml"])), Err(FolderError::Foreign(_))));
+        assert!(matches!(write(folder.path(), &tree(&["tree.toml"])), Err(FolderError::NotEmpty(_))));
         assert!(matches!(read(folder.path(), drop), Err(FolderError::NoTree(_))));
         assert!(matches!(read(&folder.path().join("none"), drop), Err(FolderError::Io { .. })));
     }

@@ -1,9 +1,10 @@
 //! Lines in a tree's files: of a byte, and of the field that a problem of the configuration names.
 
 use super::{
-    FACTORS_FILE, HEAD, LANGUAGES_FILE, LOOKS_FILE, MAIL_FILE, PASSWORDS_FILE, TreeProblem, WEBHOOKS_FILE,
+    BRANDING_FILE, EMAIL_FILE, FACTORS_FILE, LANGUAGES_FILE, PASSWORDS_FILE, TREE_FILE, TreeProblem,
+    WEBHOOKS_FILE,
 };
-use passquorum_domain::config::Problem;
+use passquorum_domain::config::ConfigProblem;
 use toml::de::{DeTable, DeValue};
 
 /// The line, counted from 1, that a byte is on.
@@ -39,12 +40,12 @@ pub(super) fn line_of(text: &str, field: &str) -> Option<usize> {
 #[derive(Default)]
 pub(super) struct FileNames {
     pub(super) connections: Vec<String>,
-    pub(super) policies: Vec<PolicyPlaces>,
+    pub(super) policies: Vec<PolicyFileNames>,
 }
 
 /// The names of one policy's files.
 #[derive(Default)]
-pub(super) struct PolicyPlaces {
+pub(super) struct PolicyFileNames {
     pub(super) folder: String,
     pub(super) workflows: Vec<String>,
 }
@@ -58,7 +59,7 @@ impl FileNames {
                 .iter()
                 .any(|outer| rest.starts_with(outer));
             let rest = if outer { rest.to_owned() } else { format!("endpoint.ldaps.{rest}") };
-            return (file.unwrap_or_else(|| HEAD.to_owned()), rest);
+            return (file.unwrap_or_else(|| TREE_FILE.to_owned()), rest);
         }
         if let Some((index, rest)) = item(field, "policies") {
             return self.policies.get(index).map_or_else(|| elsewhere(field), |policy| policy.of(rest));
@@ -69,7 +70,7 @@ impl FileNames {
             }
         }
         if let Some(rest) = field.strip_prefix("general.mail.") {
-            return (MAIL_FILE.to_owned(), rest.to_owned());
+            return (EMAIL_FILE.to_owned(), rest.to_owned());
         }
         if let Some(rest) = field.strip_prefix("general.factors.") {
             return (FACTORS_FILE.to_owned(), rest.to_owned());
@@ -81,7 +82,7 @@ impl FileNames {
             return (LANGUAGES_FILE.to_owned(), rest.to_owned());
         }
         if let Some(rest) = field.strip_prefix("general.looks.") {
-            return (LOOKS_FILE.to_owned(), rest.to_owned());
+            return (BRANDING_FILE.to_owned(), rest.to_owned());
         }
         if let Some(rest) = field.strip_prefix("general.webhooks") {
             return (WEBHOOKS_FILE.to_owned(), format!("webhooks{rest}"));
@@ -93,7 +94,7 @@ impl FileNames {
     }
 }
 
-impl PolicyPlaces {
+impl PolicyFileNames {
     fn of(&self, field: &str) -> (String, String) {
         let file = |name: &str| format!("{}/{name}.toml", self.folder);
         if let Some((index, rest)) = item(field, "workflows")
@@ -112,7 +113,7 @@ impl PolicyPlaces {
 }
 
 fn elsewhere(field: &str) -> (String, String) {
-    (HEAD.to_owned(), field.to_owned())
+    (TREE_FILE.to_owned(), field.to_owned())
 }
 
 /// Takes `list[3].rest` apart.
@@ -124,7 +125,7 @@ fn item<'a>(field: &'a str, list: &str) -> Option<(usize, &'a str)> {
 /// A problem of the configuration as a problem of its file.
 pub(super) fn located(
     places: &FileNames,
-    problem: &Problem,
+    problem: &ConfigProblem,
     text_of: impl Fn(&str) -> String,
 ) -> TreeProblem {
     let (file, field) = places.of(&problem.field);

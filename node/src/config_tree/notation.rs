@@ -9,35 +9,35 @@ use toml::{Spanned, Table, Value};
 
 /// How a value is written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Notation {
+pub(super) enum ValueNotation {
     /// A length of time with its unit, such as `15m`.
     Time,
     /// A domain connection by its alias.
     Alias,
     /// A sealed value as the word `kept`.
-    Kept,
+    Secret,
     /// Left out where it is empty.
-    Filled,
+    OmitEmpty,
 }
 
 /// The notation of one file. A list on the way to a value stands for each of its items.
-pub(super) struct Form {
+pub(super) struct FileNotation {
     /// The name by which the descriptions of settings know the file. They say which of its values are lengths of time.
     file: Option<&'static str>,
-    notes: &'static [(&'static str, Notation)],
+    notes: &'static [(&'static str, ValueNotation)],
     /// The order in which the first release wrote the fields of a table, so that an upgrade changes no line of a tree under version
     /// control. Later fields follow.
     order: &'static [(&'static str, &'static [&'static str])],
 }
 
-pub(super) const PLAIN: Form = Form { file: None, notes: &[], order: &[] };
+pub(super) const PLAIN_NOTATION: FileNotation = FileNotation { file: None, notes: &[], order: &[] };
 
-pub(super) const GENERAL: Form = Form {
+pub(super) const GENERAL_NOTATION: FileNotation = FileNotation {
     file: Some("general.toml"),
     notes: &[
-        ("mirror.connection", Notation::Alias),
-        ("leavers.connection", Notation::Alias),
-        ("history.database.password", Notation::Kept),
+        ("mirror.connection", ValueNotation::Alias),
+        ("leavers.connection", ValueNotation::Alias),
+        ("history.database.password", ValueNotation::Secret),
     ],
     order: &[(
         "",
@@ -57,83 +57,84 @@ pub(super) const GENERAL: Form = Form {
     )],
 };
 
-pub(super) const MAIL: Form = Form {
+pub(super) const EMAIL_NOTATION: FileNotation = FileNotation {
     file: Some("mail.toml"),
     notes: &[
-        ("texts", Notation::Filled),
-        ("servers.authorities", Notation::Filled),
-        ("servers.login.password", Notation::Kept),
+        ("texts", ValueNotation::OmitEmpty),
+        ("servers.authorities", ValueNotation::OmitEmpty),
+        ("servers.login.password", ValueNotation::Secret),
     ],
     order: &[("", &["sender", "sender_name", "language", "administrators"])],
 };
 
-pub(super) const WEBHOOKS: Form = Form {
+pub(super) const WEBHOOKS_NOTATION: FileNotation = FileNotation {
     file: Some("webhooks.toml"),
-    notes: &[("webhooks.secret", Notation::Kept), ("webhooks.credential", Notation::Kept)],
+    notes: &[("webhooks.secret", ValueNotation::Secret), ("webhooks.credential", ValueNotation::Secret)],
     order: &[],
 };
 
-pub(super) const FACTORS: Form = Form {
+pub(super) const FACTORS_NOTATION: FileNotation = FileNotation {
     file: Some("factors.toml"),
     notes: &[
-        ("radius.servers.secret", Notation::Kept),
-        ("providers.password", Notation::Kept),
-        ("issuers.secret", Notation::Kept),
-        ("issuers.groups.connection", Notation::Alias),
-        ("staff.kerberos.connection", Notation::Alias),
-        ("staff.emergency.connection", Notation::Alias),
+        ("radius.servers.secret", ValueNotation::Secret),
+        ("providers.password", ValueNotation::Secret),
+        ("issuers.secret", ValueNotation::Secret),
+        ("issuers.groups.connection", ValueNotation::Alias),
+        ("staff.kerberos.connection", ValueNotation::Alias),
+        ("staff.emergency.connection", ValueNotation::Alias),
     ],
     order: &[],
 };
 
-pub(super) const PASSWORDS: Form = Form {
+pub(super) const PASSWORDS_NOTATION: FileNotation = FileNotation {
     file: Some("passwords.toml"),
     notes: &[
-        ("controllers.connection", Notation::Alias),
-        ("policies.scope.connection", Notation::Alias),
-        ("connected_systems.target.ldap.connection", Notation::Alias),
-        ("connected_systems.target.scim.token", Notation::Kept),
+        ("controllers.connection", ValueNotation::Alias),
+        ("policies.scope.connection", ValueNotation::Alias),
+        ("connected_systems.target.ldap.connection", ValueNotation::Alias),
+        ("connected_systems.target.scim.token", ValueNotation::Secret),
     ],
     order: &[],
 };
 
-pub(super) const WORKFLOW: Form = Form {
+pub(super) const WORKFLOW_NOTATION: FileNotation = FileNotation {
     file: None,
-    notes: &[("activities.AuthenticationMethods.privileged.groups.connection", Notation::Alias)],
+    notes: &[("activities.AuthenticationMethods.privileged.groups.connection", ValueNotation::Alias)],
     order: &[],
 };
 
-pub(super) const GROUPS: Form =
-    Form { file: None, notes: &[("groups.connection", Notation::Alias)], order: &[] };
+pub(super) const GROUPS_NOTATION: FileNotation =
+    FileNotation { file: None, notes: &[("groups.connection", ValueNotation::Alias)], order: &[] };
 
-pub(super) const CONNECTION: Form = Form {
+pub(super) const CONNECTION_NOTATION: FileNotation = FileNotation {
     file: Some("connections/NAME.toml"),
-    notes: &[("endpoint.ldaps.bind_password", Notation::Kept)],
+    notes: &[("endpoint.ldaps.bind_password", ValueNotation::Secret)],
     order: &[(
         "endpoint.ldaps",
         &["servers", "base", "bind_name", "bind_password", "push_sites", "protected_groups", "authorities"],
     )],
 };
 
-pub(super) const POLICY: Form = Form {
+pub(super) const POLICY_NOTATION: FileNotation = FileNotation {
     file: Some("policies/NAME/policy.toml"),
     notes: &[
-        ("scope.connection", Notation::Alias),
-        ("helpdesk.groups", Notation::Filled),
-        ("helpdesk.groups.connection", Notation::Alias),
-        ("helpdesk.denied.connection", Notation::Alias),
-        ("methods.privileged.groups", Notation::Filled),
-        ("methods.privileged.groups.connection", Notation::Alias),
-        ("safeguards.protected_groups.connection", Notation::Alias),
-        ("enforcement.registration.except.connection", Notation::Alias),
-        ("enforcement.password_expiry.except.connection", Notation::Alias),
+        ("scope.connection", ValueNotation::Alias),
+        ("helpdesk.groups", ValueNotation::OmitEmpty),
+        ("helpdesk.groups.connection", ValueNotation::Alias),
+        ("helpdesk.denied.connection", ValueNotation::Alias),
+        ("methods.privileged.groups", ValueNotation::OmitEmpty),
+        ("methods.privileged.groups.connection", ValueNotation::Alias),
+        ("safeguards.protected_groups.connection", ValueNotation::Alias),
+        ("enforcement.registration.except.connection", ValueNotation::Alias),
+        ("enforcement.password_expiry.except.connection", ValueNotation::Alias),
     ],
     order: &[("helpdesk", &["tasks", "must_change", "verification", "groups", "denied", "workflows"])],
 };
 
-impl Form {
-    fn notations(&self) -> Vec<(String, Notation)> {
-        let times = self.file.into_iter().flat_map(settings::times_in).map(|path| (path, Notation::Time));
+impl FileNotation {
+    fn notations(&self) -> Vec<(String, ValueNotation)> {
+        let times =
+            self.file.into_iter().flat_map(settings::times_in).map(|path| (path, ValueNotation::Time));
         times.chain(self.notes.iter().map(|(path, notation)| ((*path).to_owned(), *notation))).collect()
     }
 
@@ -143,13 +144,17 @@ impl Form {
             each_holder(document, path, &mut |table, field| {
                 let Some(value) = table.get_mut(field) else { return };
                 match (notation, &*value) {
-                    (Notation::Time, Value::Integer(length)) => {
+                    (ValueNotation::Time, Value::Integer(length)) => {
                         *value = Span(u64::try_from(*length).unwrap_or_default()).to_string().into();
                     }
-                    (Notation::Alias, Value::String(id)) => *value = alias(id).into(),
-                    (Notation::Kept, _) => *value = "kept".into(),
-                    (Notation::Filled, Value::Array(items)) if items.is_empty() => drop(table.remove(field)),
-                    (Notation::Filled, Value::String(text)) if text.is_empty() => drop(table.remove(field)),
+                    (ValueNotation::Alias, Value::String(id)) => *value = alias(id).into(),
+                    (ValueNotation::Secret, _) => *value = "kept".into(),
+                    (ValueNotation::OmitEmpty, Value::Array(items)) if items.is_empty() => {
+                        drop(table.remove(field))
+                    }
+                    (ValueNotation::OmitEmpty, Value::String(text)) if text.is_empty() => {
+                        drop(table.remove(field))
+                    }
                     _ => {}
                 }
             });
@@ -187,18 +192,18 @@ impl Form {
         for (path, notation) in &self.notations() {
             each_value(document.get_ref(), path, "", &mut |field, value| {
                 let edit = match (notation, value.get_ref().as_str()) {
-                    (Notation::Filled, _) => return,
-                    (Notation::Alias, Some(alias)) => Ok(format!("\"{}\"", meant(field, alias))),
-                    (Notation::Alias, None) => return,
-                    (Notation::Kept, Some("kept")) => Ok("\"\"".to_owned()),
-                    (Notation::Kept, typed) => {
+                    (ValueNotation::OmitEmpty, _) => return,
+                    (ValueNotation::Alias, Some(alias)) => Ok(format!("\"{}\"", meant(field, alias))),
+                    (ValueNotation::Alias, None) => return,
+                    (ValueNotation::Secret, Some("kept")) => Ok("\"\"".to_owned()),
+                    (ValueNotation::Secret, typed) => {
                         Err(format!("unknown variant `{}`, expected `kept`", typed.unwrap_or_default()))
                     }
-                    (Notation::Time, Some(typed)) => match typed.parse::<Span>() {
+                    (ValueNotation::Time, Some(typed)) => match typed.parse::<Span>() {
                         Ok(span) => Ok(span.0.to_string()),
                         Err(error) => Err(format!("`{typed}`: {error}")),
                     },
-                    (Notation::Time, None) => {
+                    (ValueNotation::Time, None) => {
                         Err(format!("{field}: write a length of time with its unit, such as \"15m\""))
                     }
                 };
@@ -207,7 +212,7 @@ impl Form {
                     Err(why) => {
                         refuse(line_at(text, value.span().start), why);
                         // Something valid stands in for it, so that the other problems of the file are found too.
-                        let stands_in = if *notation == Notation::Time { "0" } else { "\"\"" };
+                        let stands_in = if *notation == ValueNotation::Time { "0" } else { "\"\"" };
                         edits.push((value.span(), stands_in.to_owned()));
                     }
                 }

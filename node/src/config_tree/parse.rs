@@ -8,18 +8,18 @@ use super::files::{
     AdministratorFile, AdministratorsFile, ConnectionFile, EndpointFile, PasswordFile, PolicyFile, RolesFile,
     TreeAdminRole, TreeFile, WebhooksFile,
 };
-use super::locate::{FileNames, PolicyPlaces, line_of, located};
-use super::notation::{self, Form};
+use super::locate::{FileNames, PolicyFileNames, line_of, located};
+use super::notation::{self, FileNotation};
 use super::{
-    Described, FACTORS_FILE, FORMAT, HEAD, LANGUAGES_FILE, LOOKS_FILE, MAIL_FILE, PASSWORDS_FILE, Tree,
-    TreeProblem, TreeProblems, WEBHOOKS_FILE,
+    BRANDING_FILE, ConfigTree, EMAIL_FILE, FACTORS_FILE, FORMAT_VERSION, LANGUAGES_FILE, PASSWORDS_FILE,
+    ParseTreeError, ParsedTree, TREE_FILE, TreeProblem, WEBHOOKS_FILE,
 };
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::config::{
-    DirectoryEndpoint, DomainConnection, GeneralSettings, LdapsSettings, Looks, RealmConfig,
+    Branding, DirectoryEndpoint, DomainConnection, GeneralSettings, LdapsSettings, RealmConfig,
 };
-use passquorum_domain::mail::{MailServer, MailSettings};
+use passquorum_domain::email::{EmailSettings, SmtpServer};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::qa::QaPolicy;
 use passquorum_domain::policy::scope::RoleScope;
@@ -33,15 +33,15 @@ use uuid::Uuid;
 
 const ADMINISTRATORS_FILE: &str = "administrators.toml";
 
-pub(super) fn tree(tree: &Tree, present: &RealmConfig) -> Result<Described, TreeProblems> {
-    let mut reader = Reader::new(tree, present);
+pub(super) fn tree(tree: &ConfigTree, present: &RealmConfig) -> Result<ParsedTree, ParseTreeError> {
+    let mut reader = TreeParser::new(tree, present);
     let described = reader.all();
     reader.unread();
     match described {
-        Some(Described { revision, config }) if reader.problems.is_empty() => {
+        Some(ParsedTree { revision, config }) if reader.problems.is_empty() => {
             let mut problems = config.problems();
             match present.plain_successor(config) {
-                Ok(config) if problems.is_empty() => return Ok(Described { revision, config }),
+                Ok(config) if problems.is_empty() => return Ok(ParsedTree { revision, config }),
                 plain => problems.extend(plain.err().into_iter().flatten()),
             }
             let text_of = |file: &str| tree.0.get(file).cloned().unwrap_or_default();
@@ -56,21 +56,21 @@ pub(super) fn factors_alone(
     file: &str,
     text: String,
     present: &RealmConfig,
-) -> Result<FactorSettings, TreeProblems> {
-    let tree = Tree([(file.to_owned(), text)].into());
-    let mut reader = Reader::new(&tree, present);
+) -> Result<FactorSettings, ParseTreeError> {
+    let tree = ConfigTree([(file.to_owned(), text)].into());
+    let mut reader = TreeParser::new(&tree, present);
     reader.aliases = present.connections.iter().map(|one| (one.alias.clone(), one.id)).collect();
-    let factors = reader.noted(file, "it is there", &notation::FACTORS);
+    let factors = reader.noted(file, "it is there", &notation::FACTORS_NOTATION);
     factors.filter(|_| reader.problems.is_empty()).ok_or_else(|| sorted(reader.problems))
 }
 
-fn sorted(mut problems: Vec<TreeProblem>) -> TreeProblems {
+fn sorted(mut problems: Vec<TreeProblem>) -> ParseTreeError {
     problems.sort();
-    TreeProblems(problems)
+    ParseTreeError(problems)
 }
 
-struct Reader<'a> {
-    tree: &'a Tree,
+struct TreeParser<'a> {
+    tree: &'a ConfigTree,
     /// Whose sealed passwords are kept.
     present: &'a RealmConfig,
     read: BTreeSet<String>,
@@ -81,8 +81,8 @@ struct Reader<'a> {
     problems: Vec<TreeProblem>,
 }
 
-impl<'a> Reader<'a> {
-    fn new(tree: &'a Tree, present: &'a RealmConfig) -> Self {
+impl<'a> TreeParser<'a> {
+    fn new(tree: &'a ConfigTree, present: &'a RealmConfig) -> Self {
         Self {
             tree,
             present,
@@ -100,7 +100,7 @@ impl<'a> Reader<'a> {
 
     /// Reads one file into its type.
     fn file<T: serde::de::DeserializeOwned>(&mut self, path: &str, listed_in: &str) -> Option<T> {
-        self.noted(path, listed_in, &notation::PLAIN)
+        self.noted(path, listed_in, &notation::PLAIN_NOTATION)
     }
 
     /// Reads one file that writes some values in a way of its own.
@@ -108,7 +108,7 @@ impl<'a> Reader<'a> {
         &mut self,
         path: &str,
         listed_in: &str,
-        form: &Form,
+        form: &FileNotation,
     ) -> Option<T> {
         self.read.insert(path.to_owned());
         let tree = self.tree;
@@ -128,32 +128,35 @@ impl<'a> Reader<'a> {
         content.map_err(|problem| self.problems.push(problem)).ok()
     }
 
-    fn all(&mut self) -> Option<Described> {
-        const NEEDED: &str = "every exported configuration contains it";
+    fn all(&mut self) -> Option<ParsedTree> {
+        const REQUIRED_FILE_HINT: &str = "every exported configuration contains it";
         self.unknown.push(String::new());
-        let head: TreeFile = self.file(HEAD, NEEDED)?;
-        if head.format != FORMAT {
-            let message =
-                format!("format {} is not known here; this program reads format {FORMAT}", head.format);
-            self.refuse(HEAD, self.line(HEAD, "format"), message);
+        let head: TreeFile = self.file(TREE_FILE, REQUIRED_FILE_HINT)?;
+        if head.format != FORMAT_VERSION {
+            let message = format!(
+                "format {} is not known here; this program reads format {FORMAT_VERSION}",
+                head.format
+            );
+            self.refuse(TREE_FILE, self.line(TREE_FILE, "format"), message);
             return None;
         }
         self.unknown.clear();
         let connections = self.connections(head.connections);
-        let general = self.general(NEEDED);
+        let general = self.general(REQUIRED_FILE_HINT);
         let mail = self.mail();
         let webhooks = self.webhooks();
         let factors = self.factors();
         let passwords = self.passwords();
-        let has_looks = self.tree.0.contains_key(LOOKS_FILE);
-        let looks = if has_looks { self.file(LOOKS_FILE, "it is there") } else { Some(Looks::default()) };
+        let has_looks = self.tree.0.contains_key(BRANDING_FILE);
+        let looks =
+            if has_looks { self.file(BRANDING_FILE, "it is there") } else { Some(Branding::default()) };
         let has_languages = self.tree.0.contains_key(LANGUAGES_FILE);
         let languages =
             if has_languages { self.file(LANGUAGES_FILE, "it is there") } else { Some(Box::default()) };
-        let helpdesk = self.operators(NEEDED);
+        let helpdesk = self.operators(REQUIRED_FILE_HINT);
         let policies = self.policies(head.policies);
-        let administrators = self.administrators(&policies, NEEDED);
-        Some(Described {
+        let administrators = self.administrators(&policies, REQUIRED_FILE_HINT);
+        Some(ParsedTree {
             revision: head.revision,
             config: RealmConfig {
                 revision: head.revision,
@@ -194,12 +197,13 @@ impl<'a> Reader<'a> {
     }
 
     fn connections(&mut self, listed: Vec<String>) -> Vec<DomainConnection> {
-        let names = self.names(HEAD, "connections", listed);
+        let names = self.names(TREE_FILE, "connections", listed);
         let mut connections = Vec::with_capacity(names.len());
         for name in &names {
             let path = format!("connections/{name}.toml");
             let listed_in = format!("the list of connections in tree.toml names `{name}`");
-            let Some(file) = self.noted::<ConnectionFile>(&path, &listed_in, &notation::CONNECTION) else {
+            let Some(file) = self.noted::<ConnectionFile>(&path, &listed_in, &notation::CONNECTION_NOTATION)
+            else {
                 continue;
             };
             self.aliases.push((file.alias.clone(), file.id));
@@ -232,15 +236,15 @@ impl<'a> Reader<'a> {
     }
 
     /// The mail settings, or that there are none; nothing when they cannot be read.
-    fn mail(&mut self) -> Option<Option<MailSettings>> {
-        if !self.tree.0.contains_key(MAIL_FILE) {
+    fn mail(&mut self) -> Option<Option<EmailSettings>> {
+        if !self.tree.0.contains_key(EMAIL_FILE) {
             return Some(None);
         }
-        let mut mail: MailSettings = self.noted(MAIL_FILE, "it is there", &notation::MAIL)?;
+        let mut mail: EmailSettings = self.noted(EMAIL_FILE, "it is there", &notation::EMAIL_NOTATION)?;
         let kept = self.present.general.mail.as_ref().map(|kept| kept.servers.as_slice()).unwrap_or_default();
         for (index, server) in mail.servers.iter_mut().enumerate() {
             let Some(login) = &mut server.login else { continue };
-            match MailServer::kept_password(kept, &server.host, &login.user, login.oauth.as_ref()) {
+            match SmtpServer::kept_password(kept, &server.host, &login.user, login.oauth.as_ref()) {
                 Some(password) => login.password = password.clone(),
                 None => {
                     let field = format!("servers[{index}].login.password");
@@ -249,7 +253,7 @@ impl<'a> Reader<'a> {
                          `passquorum mail set`, then export again",
                         login.user, server.host
                     );
-                    self.refuse(MAIL_FILE, self.line(MAIL_FILE, &field), message);
+                    self.refuse(EMAIL_FILE, self.line(EMAIL_FILE, &field), message);
                 }
             }
         }
@@ -262,14 +266,14 @@ impl<'a> Reader<'a> {
             return Some(Vec::new());
         }
         let WebhooksFile { webhooks: files } =
-            self.noted(WEBHOOKS_FILE, "it is there", &notation::WEBHOOKS)?;
+            self.noted(WEBHOOKS_FILE, "it is there", &notation::WEBHOOKS_NOTATION)?;
         let mut webhooks = Vec::with_capacity(files.len());
         for (index, file) in files.into_iter().enumerate() {
             let id = file.id;
             let kept = &self.present.general.webhooks;
             let Some(url) = Webhook::meant_url(kept, id, &file.url) else {
                 let field = format!("webhooks[{index}].url");
-                let message = format!("{field}: {}", Webhook::NO_KEPT_URL);
+                let message = format!("{field}: {}", Webhook::NO_STORED_URL_MESSAGE);
                 self.refuse(WEBHOOKS_FILE, self.line(WEBHOOKS_FILE, &field), message);
                 continue;
             };
@@ -297,7 +301,7 @@ impl<'a> Reader<'a> {
         if !self.tree.0.contains_key(FACTORS_FILE) {
             return Some(FactorSettings::default());
         }
-        let mut factors = self.noted(FACTORS_FILE, "it is there", &notation::FACTORS)?;
+        let mut factors = self.noted(FACTORS_FILE, "it is there", &notation::FACTORS_NOTATION)?;
         for (field, mut holder) in holders(&mut factors).filter(|(_, holder)| holder.secret().is_some()) {
             let kept = holder.kept(&self.present.general.factors);
             if kept.is_none() {
@@ -337,28 +341,32 @@ impl<'a> Reader<'a> {
     }
 
     fn general(&mut self, needed: &str) -> Option<GeneralSettings> {
-        const PATH: &str = "general.toml";
+        const GENERAL_FILE: &str = "general.toml";
         for (field, file) in [
-            ("mail", MAIL_FILE),
-            ("looks", LOOKS_FILE),
+            ("mail", EMAIL_FILE),
+            ("looks", BRANDING_FILE),
             ("languages", LANGUAGES_FILE),
             ("webhooks", WEBHOOKS_FILE),
             ("factors", FACTORS_FILE),
             ("passwords", PASSWORDS_FILE),
         ] {
-            if let Some(line) = self.line(PATH, field) {
-                self.refuse(PATH, Some(line), format!("{field}: write this into a file of its own, {file}"));
+            if let Some(line) = self.line(GENERAL_FILE, field) {
+                self.refuse(
+                    GENERAL_FILE,
+                    Some(line),
+                    format!("{field}: write this into a file of its own, {file}"),
+                );
             }
         }
-        let mut general: GeneralSettings = self.noted(PATH, needed, &notation::GENERAL)?;
+        let mut general: GeneralSettings = self.noted(GENERAL_FILE, needed, &notation::GENERAL_NOTATION)?;
         if let Some(database) = &mut general.history.database {
-            const FIELD: &str = "history.database.password";
+            const PASSWORD_FIELD: &str = "history.database.password";
             let Some(kept) = self.present.general.history.kept_password(database).cloned() else {
                 let message = format!(
-                    "{FIELD}: the realm keeps no password for this server and user; enter it with `passquorum history \
+                    "{PASSWORD_FIELD}: the realm keeps no password for this server and user; enter it with `passquorum history \
                      move`, then export again"
                 );
-                self.refuse(PATH, self.line(PATH, FIELD), message);
+                self.refuse(GENERAL_FILE, self.line(GENERAL_FILE, PASSWORD_FIELD), message);
                 return None;
             };
             database.password = kept;
@@ -367,8 +375,8 @@ impl<'a> Reader<'a> {
     }
 
     fn operators(&mut self, needed: &str) -> Option<Vec<RoleScope>> {
-        const PATH: &str = "helpdesk.toml";
-        let file: RolesFile = self.noted(PATH, needed, &notation::GROUPS)?;
+        const HELPDESK_FILE: &str = "helpdesk.toml";
+        let file: RolesFile = self.noted(HELPDESK_FILE, needed, &notation::GROUPS_NOTATION)?;
         Some(file.groups)
     }
 
@@ -425,7 +433,7 @@ impl<'a> Reader<'a> {
     }
 
     fn policies(&mut self, listed: Vec<String>) -> Vec<ManagementPolicy> {
-        let names = self.names(HEAD, "policies", listed);
+        let names = self.names(TREE_FILE, "policies", listed);
         names.iter().filter_map(|name| self.policy(name)).collect()
     }
 
@@ -433,7 +441,7 @@ impl<'a> Reader<'a> {
         let folder = format!("policies/{name}");
         let needed = format!("the list of policies in tree.toml names `{name}`");
         let path = format!("{folder}/policy.toml");
-        let file: Option<PolicyFile> = self.noted(&path, &needed, &notation::POLICY);
+        let file: Option<PolicyFile> = self.noted(&path, &needed, &notation::POLICY_NOTATION);
         let qa: Option<QaPolicy> = self.file(&format!("{folder}/questions.toml"), &needed);
         let rules: Option<PasswordFile> = self.file(&format!("{folder}/password.toml"), &needed);
         let Some(file) = file else {
@@ -444,11 +452,14 @@ impl<'a> Reader<'a> {
         let mut workflows = Vec::with_capacity(names.len());
         for name in &names {
             let listed_in = format!("the list of workflows in {path} names `{name}`");
-            let workflow: Option<Workflow> =
-                self.noted(&format!("{folder}/workflows/{name}.toml"), &listed_in, &notation::WORKFLOW);
+            let workflow: Option<Workflow> = self.noted(
+                &format!("{folder}/workflows/{name}.toml"),
+                &listed_in,
+                &notation::WORKFLOW_NOTATION,
+            );
             workflows.extend(workflow);
         }
-        self.places.policies.push(PolicyPlaces { folder, workflows: names });
+        self.places.policies.push(PolicyFileNames { folder, workflows: names });
         Some(ManagementPolicy {
             id: file.id,
             name: file.name,

@@ -11,26 +11,26 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::Sealed;
-use passquorum_storage::codec::{self, Kind};
+use passquorum_storage::codec::{self, PayloadKind};
 use proptest::prelude::*;
 use uuid::Uuid;
 
-const FORM: Kind = Kind::new(9999, 1);
+const FORM: PayloadKind = PayloadKind::new(9999, 1);
 
 proptest! {
     #[test]
     fn a_tree_reads_back_as_the_same_configuration_and_its_plan_is_empty(config in arbitrary::config()) {
-        let tree = Tree::of(&config).unwrap();
+        let tree = ConfigTree::of(&config).unwrap();
         let read = tree.parse(&config).map_err(|problems| TestCaseError::fail(problems.to_string()))?;
         prop_assert_eq!(read.revision, config.revision);
         prop_assert_eq!(&read.config, &config);
         prop_assert_eq!(differences(&config, &read.config), vec![]);
-        prop_assert_eq!(Tree::of(&read.config).unwrap(), tree, "the same configuration gives the same files");
+        prop_assert_eq!(ConfigTree::of(&read.config).unwrap(), tree, "the same configuration gives the same files");
     }
 
     #[test]
     fn a_tree_without_the_paths_of_webhooks_reads_back_with_them(config in arbitrary::config()) {
-        let tree = Tree::of(&config.without_webhook_paths()).unwrap();
+        let tree = ConfigTree::of(&config.without_webhook_paths()).unwrap();
         let read = tree.parse(&config).map_err(|problems| TestCaseError::fail(problems.to_string()))?;
         prop_assert_eq!(read.config, config);
     }
@@ -76,13 +76,13 @@ proptest! {
 
     #[test]
     fn a_tree_of_another_revision_says_so_and_nothing_else(config in arbitrary::config(), revision in 0_u64..99) {
-        let moved = Tree::of(&config).unwrap().at_revision(Revision(revision));
-        prop_assert_eq!(moved, Tree::of(&RealmConfig { revision: Revision(revision), ..config }).unwrap());
+        let moved = ConfigTree::of(&config).unwrap().at_revision(Revision(revision));
+        prop_assert_eq!(moved, ConfigTree::of(&RealmConfig { revision: Revision(revision), ..config }).unwrap());
     }
 
     #[test]
     fn no_text_makes_reading_panic(config in arbitrary::config(), file in any::<prop::sample::Index>(), cut in any::<prop::sample::Index>(), put in "\\PC{0,8}") {
-        let mut tree = Tree::of(&config).unwrap();
+        let mut tree = ConfigTree::of(&config).unwrap();
         let files: Vec<String> = tree.0.keys().cloned().collect();
         let text = tree.0.get_mut(file.get(&files)).unwrap();
         let mut chars: Vec<char> = text.chars().collect();
@@ -119,12 +119,12 @@ fn config() -> RealmConfig {
     config
 }
 
-fn problems(tree: &Tree) -> Vec<String> {
+fn problems(tree: &ConfigTree) -> Vec<String> {
     tree.parse(&config()).unwrap_err().0.iter().map(ToString::to_string).collect()
 }
 
-fn edited(file: &str, from: &str, to: &str) -> Tree {
-    let mut tree = Tree::of(&config()).unwrap();
+fn edited(file: &str, from: &str, to: &str) -> ConfigTree {
+    let mut tree = ConfigTree::of(&config()).unwrap();
     let text = tree.0.get_mut(file).unwrap();
     assert!(text.contains(from), "{text}");
     *text = text.replacen(from, to, 1);
@@ -133,9 +133,9 @@ fn edited(file: &str, from: &str, to: &str) -> Tree {
 
 #[test]
 fn the_files_are_as_people_read_them() {
-    let tree = Tree::of(&config()).unwrap();
+    let tree = ConfigTree::of(&config()).unwrap();
     let connection = "\
-# A domain that users live in. The access account's password is never here: \"kept\" leaves it as it is in
+# A domain that users live in. The access account's password is never here: \"kept\" leaves it is in
 # the realm; `passquorum connection set` enters another.
 
 id = \"00000000-0000-0000-0000-000000000001\"
@@ -182,13 +182,13 @@ fn a_group_keeps_its_connection_beside_one_whose_alias_differs_by_a_blank() {
         ..config.connections[0].clone()
     };
     config.connections.insert(0, other);
-    assert_eq!(Tree::of(&config).unwrap().parse(&config).unwrap().config, config);
+    assert_eq!(ConfigTree::of(&config).unwrap().parse(&config).unwrap().config, config);
 }
 
 #[test]
 fn no_sealed_value_is_written() {
     let sealed = serde_json::to_value(Sealed(Blob::from(&b"planted"[..]))).unwrap();
-    let tree = Tree::of(&config()).unwrap();
+    let tree = ConfigTree::of(&config()).unwrap();
     let texts: String = tree.0.values().cloned().collect();
     assert!(!texts.contains(sealed.as_str().unwrap()) && !texts.contains("planted"));
 }
@@ -271,7 +271,7 @@ fn the_settings_for_factors_have_times_aliases_and_no_secret() {
     let mut stored = config();
     *stored.general.factors = factors_from_text("f.toml", text.to_owned(), &stored).unwrap();
     stored.general.factors.radius.as_mut().unwrap().servers[0].secret = Sealed(Blob::from(&b"planted"[..]));
-    let tree = Tree::of(&stored).unwrap();
+    let tree = ConfigTree::of(&stored).unwrap();
     assert!(tree.0["factors.toml"].ends_with(text), "{}", tree.0["factors.toml"]);
     assert_eq!(tree.parse(&stored).unwrap().config, stored);
     let told = problems(&tree);
@@ -290,7 +290,7 @@ fn a_tree_names_the_connection_of_a_system_by_alias_and_keeps_a_token_for_its_ur
         { "name": "wiki", "label": "Wiki", "target": { "scim": scim } },
     ]);
     stored.general.passwords.connected_systems = serde_json::from_value(systems).unwrap();
-    let mut tree = Tree::of(&stored).unwrap();
+    let mut tree = ConfigTree::of(&stored).unwrap();
     assert_eq!(tree.parse(&stored).unwrap().config, stored);
     let text = tree.0.get_mut("passwords.toml").unwrap();
     assert!(text.contains("connection = \"CORP\"") && text.contains("token = \"kept\""), "{text}");
@@ -304,7 +304,7 @@ fn a_tree_names_the_connection_of_a_system_by_alias_and_keeps_a_token_for_its_ur
 
 #[test]
 fn a_file_that_is_missing_or_that_no_list_names_is_told() {
-    let mut tree = Tree::of(&config()).unwrap();
+    let mut tree = ConfigTree::of(&config()).unwrap();
     let helpdesk = tree.0.remove("helpdesk.toml").unwrap();
     tree.0.insert("connections/old.toml".into(), helpdesk);
     assert_eq!(

@@ -5,52 +5,59 @@ use super::files::{
     AdministratorFile, AdministratorsFile, ConnectionFile, EndpointFile, PasswordFile, PolicyFile, RolesFile,
     TreeAdminRole, TreeFile, WebhooksFile,
 };
-use super::notation::{self, Form};
+use super::notation::{self, FileNotation};
 use super::{
-    FACTORS_FILE, FORMAT, HEAD, LANGUAGES_FILE, LOOKS_FILE, MAIL_FILE, NotWritable, PASSWORDS_FILE, Tree,
-    WEBHOOKS_FILE, print,
+    BRANDING_FILE, ConfigTree, EMAIL_FILE, FACTORS_FILE, FORMAT_VERSION, LANGUAGES_FILE, PASSWORDS_FILE,
+    SerializeTreeError, TREE_FILE, WEBHOOKS_FILE, print,
 };
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
-use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, GeneralSettings, Looks, RealmConfig};
+use passquorum_domain::config::{
+    Branding, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig,
+};
 use passquorum_domain::policy::ManagementPolicy;
 use serde::Serialize;
 use std::collections::BTreeSet;
 
-const TREE: &str = "A passquorum configuration. `passquorum config plan` shows what a change here would do.
+const TREE_COMMENT: &str = "A passquorum configuration. `passquorum config plan` shows what a change here would do.
 The lists name the files below connections/ and policies/. The first policy whose scope holds a user serves that user.";
-const GENERAL: &str = "General settings, which belong to no single domain or policy.";
-const MAIL: &str = "How the realm sends mail. Passwords are never here: \"kept\" leaves one as it is in the realm; `passquorum mail set`
+const GENERAL_COMMENT: &str = "General settings, which belong to no single domain or policy.";
+const EMAIL_COMMENT: &str = "How the realm sends mail. Passwords are never here: \"kept\" leaves one as it is in the realm; `passquorum mail set`
 enters another. A text in [[texts]] overrides the built-in one of its language; add further languages here.";
-const WEBHOOKS: &str = "Webhooks, which get the audit's records over HTTP. Secrets are never here: \"kept\" leaves one as it is in the
-realm; another is entered on the Admin site. A path may hold a token: \"/(kept)\" leaves it as it is in the realm. `events` are
+const WEBHOOKS_COMMENT: &str = "Webhooks, which get the audit's records over HTTP. Secrets are never here: \"kept\" leaves one as it is in the
+realm; another is entered on the Admin site. A path may hold a token: \"/(kept)\" leaves it is in the realm. `events` are
 sign-ins, accounts, lockouts, configuration, nodes, or everything.";
-const FACTORS: &str = "The services behind factors, and the sign-in of staff. Secrets are never here: \"kept\" leaves one as it is in the
+const FACTORS_COMMENT: &str = "The services behind factors, and the sign-in of staff. Secrets are never here: \"kept\" leaves one as it is in the
 realm; `passquorum factors set-secret` enters another. Changing the domain of passkeys makes all passkeys useless.";
-const PASSWORDS: &str = "Password policies in their order, their word lists, and the domains whose controllers enforce them. A user whom
+const PASSWORD_POLICIES_COMMENT: &str = "Password policies in their order, their word lists, and the domains whose controllers enforce them. A user whom
 none of them is for gets the rules in password.toml of the policy that serves them.";
-const LOOKS: &str = "The branding of the pages. The logo is a PNG, JPEG or SVG picture in base64.";
-const LANGUAGES: &str =
+const BRANDING_COMMENT: &str = "The branding of the pages. The logo is a PNG, JPEG or SVG picture in base64.";
+const LANGUAGES_COMMENT: &str =
     "The offered languages, and your own texts of the sites by language and name, in the syntax of Fluent.";
-const ADMINISTRATORS: &str = "Members of these groups may use the Admin site. `role` is full when it is left out, or read-only, auditor,
+const ADMINISTRATORS_COMMENT: &str = "Members of these groups may use the Admin site. `role` is full when it is left out, or read-only, auditor,
 responder, or policy-administrator with the names of its `policies`.";
-const HELPDESK: &str = "Members of these groups may use the Helpdesk site.";
-const CONNECTION: &str =
-    "A domain that users live in. The access account's password is never here: \"kept\" leaves it as it is in
+const HELPDESK_COMMENT: &str = "Members of these groups may use the Helpdesk site.";
+const CONNECTION_COMMENT: &str =
+    "A domain that users live in. The access account's password is never here: \"kept\" leaves it is in
 the realm; `passquorum connection set` enters another.";
-const POLICY: &str =
+const POLICY_COMMENT: &str =
     "Which users this policy serves, which operators help them, and when wrong answers lock a user out.
 The list names the files below workflows/.";
-const QUESTIONS: &str = "The list of security questions, and the requirements for Q&A profiles.";
-const PASSWORD: &str = "Password rules in addition to the domain's.";
-const WORKFLOW: &str = "A workflow: its activities in order.";
+const QUESTIONS_COMMENT: &str = "The list of security questions, and the requirements for Q&A profiles.";
+const PASSWORD_RULES_COMMENT: &str = "Password rules in addition to the domain's.";
+const WORKFLOW_COMMENT: &str = "A workflow: its activities in order.";
 
-pub(super) fn tree(config: &RealmConfig) -> Result<Tree, NotWritable> {
-    let mut writer = Writer { tree: Tree::default(), config };
+pub(super) fn tree(config: &RealmConfig) -> Result<ConfigTree, SerializeTreeError> {
+    let mut writer = TreeWriter { tree: ConfigTree::default(), config };
     let connections = names(config.connections.iter().map(|connection| connection.alias.as_str()));
     let policies = names(config.policies.iter().map(|policy| policy.name.as_str()));
     for (name, connection) in connections.iter().zip(&config.connections) {
         let file = connection_file(connection);
-        writer.put(format!("connections/{name}.toml"), CONNECTION, &notation::CONNECTION, &file)?;
+        writer.put(
+            format!("connections/{name}.toml"),
+            CONNECTION_COMMENT,
+            &notation::CONNECTION_NOTATION,
+            &file,
+        )?;
     }
     for (name, policy) in policies.iter().zip(&config.policies) {
         writer.policy(&format!("policies/{name}"), policy)?;
@@ -59,60 +66,70 @@ pub(super) fn tree(config: &RealmConfig) -> Result<Tree, NotWritable> {
     let general = GeneralSettings {
         mail: None,
         webhooks: Vec::new(),
-        looks: Looks::default(),
+        looks: Branding::default(),
         languages: Box::default(),
         factors: Box::default(),
         passwords: Box::default(),
         ..config.general.clone()
     };
-    writer.put("general.toml".to_owned(), GENERAL, &notation::GENERAL, &general)?;
+    writer.put("general.toml".to_owned(), GENERAL_COMMENT, &notation::GENERAL_NOTATION, &general)?;
     if let Some(mail) = mail {
-        writer.put(MAIL_FILE.to_owned(), MAIL, &notation::MAIL, mail)?;
+        writer.put(EMAIL_FILE.to_owned(), EMAIL_COMMENT, &notation::EMAIL_NOTATION, mail)?;
     }
     if !webhooks.is_empty() {
         let file = WebhooksFile { webhooks: webhooks.clone() };
-        writer.put(WEBHOOKS_FILE.to_owned(), WEBHOOKS, &notation::WEBHOOKS, &file)?;
+        writer.put(WEBHOOKS_FILE.to_owned(), WEBHOOKS_COMMENT, &notation::WEBHOOKS_NOTATION, &file)?;
     }
     if !factors.is_usual() {
-        writer.put(FACTORS_FILE.to_owned(), FACTORS, &notation::FACTORS, factors)?;
+        writer.put(FACTORS_FILE.to_owned(), FACTORS_COMMENT, &notation::FACTORS_NOTATION, factors)?;
     }
     if !passwords.is_usual() {
-        writer.put(PASSWORDS_FILE.to_owned(), PASSWORDS, &notation::PASSWORDS, passwords)?;
+        writer.put(
+            PASSWORDS_FILE.to_owned(),
+            PASSWORD_POLICIES_COMMENT,
+            &notation::PASSWORDS_NOTATION,
+            passwords,
+        )?;
     }
     if !languages.is_usual() {
-        writer.put(LANGUAGES_FILE.to_owned(), LANGUAGES, &notation::PLAIN, languages)?;
+        writer.put(LANGUAGES_FILE.to_owned(), LANGUAGES_COMMENT, &notation::PLAIN_NOTATION, languages)?;
     }
     if !looks.is_usual() {
-        writer.put(LOOKS_FILE.to_owned(), LOOKS, &notation::PLAIN, looks)?;
+        writer.put(BRANDING_FILE.to_owned(), BRANDING_COMMENT, &notation::PLAIN_NOTATION, looks)?;
     }
     let groups = config.administrators.iter().map(|group| writer.administrator(group)).collect();
     let administrators = AdministratorsFile { groups };
-    writer.put("administrators.toml".to_owned(), ADMINISTRATORS, &notation::PLAIN, &administrators)?;
+    writer.put(
+        "administrators.toml".to_owned(),
+        ADMINISTRATORS_COMMENT,
+        &notation::PLAIN_NOTATION,
+        &administrators,
+    )?;
     let helpdesk = RolesFile { groups: config.helpdesk.clone() };
-    writer.put("helpdesk.toml".to_owned(), HELPDESK, &notation::GROUPS, &helpdesk)?;
-    let head = TreeFile { format: FORMAT, revision: config.revision, connections, policies };
-    writer.put(HEAD.to_owned(), TREE, &notation::PLAIN, &head)?;
+    writer.put("helpdesk.toml".to_owned(), HELPDESK_COMMENT, &notation::GROUPS_NOTATION, &helpdesk)?;
+    let head = TreeFile { format: FORMAT_VERSION, revision: config.revision, connections, policies };
+    writer.put(TREE_FILE.to_owned(), TREE_COMMENT, &notation::PLAIN_NOTATION, &head)?;
     Ok(writer.tree)
 }
 
 /// One file, with a comment at its head.
-pub(super) fn text(comment: &str, content: &impl Serialize) -> Result<String, NotWritable> {
+pub(super) fn text(comment: &str, content: &impl Serialize) -> Result<String, SerializeTreeError> {
     Ok(print::file(comment, &toml::Table::try_from(content)?))
 }
 
-struct Writer<'a> {
-    tree: Tree,
+struct TreeWriter<'a> {
+    tree: ConfigTree,
     config: &'a RealmConfig,
 }
 
-impl Writer<'_> {
+impl TreeWriter<'_> {
     fn put(
         &mut self,
         path: String,
         comment: &str,
-        form: &Form,
+        form: &FileNotation,
         content: &impl Serialize,
-    ) -> Result<(), NotWritable> {
+    ) -> Result<(), SerializeTreeError> {
         let mut document = toml::Table::try_from(content)?;
         form.write(&mut document, |id| {
             let connection =
@@ -144,14 +161,29 @@ impl Writer<'_> {
         }
     }
 
-    fn policy(&mut self, folder: &str, policy: &ManagementPolicy) -> Result<(), NotWritable> {
+    fn policy(&mut self, folder: &str, policy: &ManagementPolicy) -> Result<(), SerializeTreeError> {
         let workflows = names(policy.workflows.iter().map(|workflow| workflow.name.as_str()));
         for (name, workflow) in workflows.iter().zip(&policy.workflows) {
-            self.put(format!("{folder}/workflows/{name}.toml"), WORKFLOW, &notation::WORKFLOW, workflow)?;
+            self.put(
+                format!("{folder}/workflows/{name}.toml"),
+                WORKFLOW_COMMENT,
+                &notation::WORKFLOW_NOTATION,
+                workflow,
+            )?;
         }
-        self.put(format!("{folder}/questions.toml"), QUESTIONS, &notation::PLAIN, &policy.qa)?;
+        self.put(
+            format!("{folder}/questions.toml"),
+            QUESTIONS_COMMENT,
+            &notation::PLAIN_NOTATION,
+            &policy.qa,
+        )?;
         let rules = PasswordFile { rules: policy.password_rules.clone() };
-        self.put(format!("{folder}/password.toml"), PASSWORD, &notation::PLAIN, &rules)?;
+        self.put(
+            format!("{folder}/password.toml"),
+            PASSWORD_RULES_COMMENT,
+            &notation::PLAIN_NOTATION,
+            &rules,
+        )?;
         let file = PolicyFile {
             id: policy.id,
             name: policy.name.clone(),
@@ -166,7 +198,7 @@ impl Writer<'_> {
             first_password: policy.first_password.clone(),
             connected_systems: policy.connected_systems.clone(),
         };
-        self.put(format!("{folder}/policy.toml"), POLICY, &notation::POLICY, &file)
+        self.put(format!("{folder}/policy.toml"), POLICY_COMMENT, &notation::POLICY_NOTATION, &file)
     }
 }
 
@@ -199,13 +231,13 @@ fn names<'a>(things: impl Iterator<Item = &'a str>) -> Vec<String> {
 }
 
 fn file_name(thing: &str) -> String {
-    const LONGEST: usize = 40;
+    const MAX_NAME_LEN: usize = 40;
     let words: Vec<String> = thing
         .split(|c: char| !c.is_ascii_alphanumeric())
         .filter(|word| !word.is_empty())
         .map(str::to_ascii_lowercase)
         .collect();
-    let name: String = words.join("-").chars().take(LONGEST).collect();
+    let name: String = words.join("-").chars().take(MAX_NAME_LEN).collect();
     let name = name.trim_end_matches('-');
     if name.is_empty() { "unnamed".to_owned() } else { name.to_owned() }
 }

@@ -1,23 +1,23 @@
 //! Fuzz targets for what a node exchanges with operators, voters, domain controllers and computers.
 
-use super::{Fixed, REALM, RUNTIME};
+use super::{ConstantEntropy, REALM_ID, RUNTIME};
 use crate::breaches;
 use crate::cli::spe;
-use crate::config_tree::Tree;
+use crate::config_tree::ConfigTree;
 use crate::keys::keyring::Keyring;
-use passquorum_client::choice::{self, Rule};
-use passquorum_client::directory::{Directory, DirectoryError, Entry, Search};
-use passquorum_client::point::Point;
-use passquorum_client::proxy::Script;
-use passquorum_client::reminder::{self, Registration};
-use passquorum_client::settings::Settings;
-use passquorum_client::target::Target;
+use passquorum_client::connection_point::DiscoveredPoint;
+use passquorum_client::directory::{ClientDirectory, ClientDirectoryError, ClientEntry, ClientSearch};
+use passquorum_client::proxy::ProxyScript;
+use passquorum_client::reminder::{self, RegistrationStatus};
+use passquorum_client::settings::ClientSettings;
+use passquorum_client::site_selection::{self, PointFilter};
+use passquorum_client::target_url::TargetUrl;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::ports::history::Selection;
+use passquorum_domain::ports::history::HistoryFilter;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_history::{Embedded, Keys, Store as _, peer, verify};
+use passquorum_history::{EmbeddedStore, HistoryKeys, HistoryStore as _, peer, verify};
 use passquorum_rules::breaches::BreachedPasswords;
-use passquorum_rules::controller::published::Published;
+use passquorum_rules::controller::published::PublishedRules;
 use passquorum_text::chunks;
 use std::collections::VecDeque;
 use std::convert::Infallible;
@@ -29,17 +29,17 @@ use std::time::Duration;
 pub fn config_trees(data: &[u8]) {
     let Ok(text) = std::str::from_utf8(data) else { return };
     let files = text.split("=== ").filter_map(|file| file.split_once('\n'));
-    let tree = Tree(files.map(|(path, text)| (path.to_owned(), text.to_owned())).collect());
+    let tree = ConfigTree(files.map(|(path, text)| (path.to_owned(), text.to_owned())).collect());
     let Ok(read) = tree.parse(&RealmConfig::empty()) else { return };
-    let written = Tree::of(&read.config).expect("what was read can be written");
+    let written = ConfigTree::of(&read.config).expect("what was read can be written");
     let again = written.parse(&read.config).expect("what was written can be read");
-    assert_eq!(Tree::of(&again.config).expect("what was read can be written"), written);
+    assert_eq!(ConfigTree::of(&again.config).expect("what was read can be written"), written);
 }
 
 /// Takes the bytes as a voter's rows and users, stores them, and then as a question to that store.
 pub fn history_messages(data: &[u8]) {
-    let keys = Keys::new(Arc::new(Keyring::create(Arc::new(Fixed), REALM)));
-    let store = Embedded::in_memory(keys.clone());
+    let keys = HistoryKeys::new(Arc::new(Keyring::create(Arc::new(ConstantEntropy), REALM_ID)));
+    let store = EmbeddedStore::in_memory(keys.clone());
     RUNTIME.block_on(async {
         let answer = |_| async { Some(data.to_vec()) };
         let rows = peer::entries(None, answer).await.unwrap_or_default();
@@ -47,7 +47,7 @@ pub fn history_messages(data: &[u8]) {
         if let Ok(taken) = store.append(None, rows).await {
             assert!(taken <= offered);
             assert_eq!(store.extent().await.expect("a store can be read").entries, taken);
-            let all = Selection {
+            let all = HistoryFilter {
                 from: Timestamp(0),
                 until: Timestamp(u64::MAX),
                 events: Vec::new(),
@@ -64,10 +64,10 @@ pub fn history_messages(data: &[u8]) {
 pub fn controller_rules(data: &[u8]) {
     let values: Vec<_> = data.split(|byte| *byte == 0).collect();
     let Some(document) = chunks::join(&values) else { return };
-    assert!(Published::read(&document, |_, _| false).is_err());
-    let Ok(read) = Published::read(&document, |_, _| true) else { return };
+    assert!(PublishedRules::read(&document, |_, _| false).is_err());
+    let Ok(read) = PublishedRules::read(&document, |_, _| true) else { return };
     let Ok(written) = read.rules.document(read.issued, |_| Ok::<_, Infallible>(vec![1]));
-    let again = Published::read(written.as_bytes(), |_, _| true).expect("what was written can be read");
+    let again = PublishedRules::read(written.as_bytes(), |_, _| true).expect("what was written can be read");
     assert_eq!(again.rules, read.rules);
 }
 
@@ -84,36 +84,40 @@ pub fn client_settings(data: &[u8]) {
     drop(registration(data));
     drop(futures::executor::block_on(crate::http::proxy_protocol::client(&mut &*data)));
     drop(spe::refusal(&String::from_utf8_lossy(data), "proxy:3128", "pw.example.com:443"));
-    if let Some(proxy) = Settings::read_bytes(data).ok().and_then(|settings| settings.proxy) {
-        drop(proxy.route(&Target::parse("https://pw.example.com/").expect("it is a URL")));
+    if let Some(proxy) = ClientSettings::read_bytes(data).ok().and_then(|settings| settings.proxy) {
+        drop(proxy.route(&TargetUrl::parse("https://pw.example.com/").expect("it is a URL")));
     }
     let Ok(text) = std::str::from_utf8(data) else { return };
-    drop(Script::read(text).map(|script| script.ways()));
-    let rule = Rule { affinity: None, now: Duration::ZERO, max_age: choice::MAX_AGE };
-    drop(choice::urls_of(&rule.choose(&[Point::read(text.lines())])));
-    for target in text.lines().filter_map(Target::parse) {
-        assert!(Target::parse(&target.origin()).is_some_and(|origin| origin.is_same_origin(&target)));
+    drop(ProxyScript::read(text).map(|script| script.ways()));
+    let rule = PointFilter { affinity: None, now: Duration::ZERO, max_age: site_selection::MAX_AGE };
+    drop(site_selection::urls_of(&rule.choose(&[DiscoveredPoint::read(text.lines())])));
+    for target in text.lines().filter_map(TargetUrl::parse) {
+        assert!(TargetUrl::parse(&target.origin()).is_some_and(|origin| origin.is_same_origin(&target)));
     }
 }
 
-fn registration(data: &[u8]) -> Result<Registration, DirectoryError> {
-    reminder::registration(&mut Recorded(data.split(|byte| *byte == 0).collect()), "alice@example.com", None)
+fn registration(data: &[u8]) -> Result<RegistrationStatus, ClientDirectoryError> {
+    reminder::registration(
+        &mut ReplayController(data.split(|byte| *byte == 0).collect()),
+        "alice@example.com",
+        None,
+    )
 }
 
 /// A controller that answers each search with the next of these entries: a DN, then a line `NAME=VALUE` for each attribute.
-struct Recorded<'a>(VecDeque<&'a [u8]>);
+struct ReplayController<'a>(VecDeque<&'a [u8]>);
 
-impl Directory for Recorded<'_> {
-    fn search(&mut self, _: Search<'_>) -> Result<Vec<Entry>, DirectoryError> {
+impl ClientDirectory for ReplayController<'_> {
+    fn search(&mut self, _: ClientSearch<'_>) -> Result<Vec<ClientEntry>, ClientDirectoryError> {
         let Some(entry) = self.0.pop_front().filter(|entry| !entry.is_empty()) else { return Ok(Vec::new()) };
         let entry = String::from_utf8_lossy(entry);
         let attributes = entry.lines().skip(1).filter_map(|line| line.split_once('='));
         let attributes = attributes.map(|(name, value)| (name.to_owned(), vec![value.into()]));
-        Ok(vec![Entry::new(entry.lines().next().unwrap_or_default().to_owned(), attributes)])
+        Ok(vec![ClientEntry::new(entry.lines().next().unwrap_or_default().to_owned(), attributes)])
     }
 
-    fn write_keywords(&mut self, _: &str, _: &str, _: &[String]) -> Result<(), DirectoryError> {
-        Err(DirectoryError("this controller only answers searches".to_owned()))
+    fn write_keywords(&mut self, _: &str, _: &str, _: &[String]) -> Result<(), ClientDirectoryError> {
+        Err(ClientDirectoryError("this controller only answers searches".to_owned()))
     }
 }
 
@@ -166,7 +170,11 @@ mod tests {
             "CN=A\ninfo=pq2:d:sealed",
         ];
         let entries = entries.join("\0").into_bytes();
-        assert_eq!(registration(&entries), Ok(Registration::UpToDate), "the seed leads through each step");
+        assert_eq!(
+            registration(&entries),
+            Ok(RegistrationStatus::UpToDate),
+            "the seed leads through each step"
+        );
         let refused = "HTTP/1.1 407 Who\r\nProxy-Authenticate: Negotiate\r\n\r\n";
         replay(
             "client_settings",

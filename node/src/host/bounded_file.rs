@@ -5,14 +5,14 @@ use std::io::{self, Read};
 use std::path::Path;
 
 /// For settings, certificates, keys and secrets.
-const USUAL_MIB: u64 = 16;
+const DEFAULT_MAX_MIB: u64 = 16;
 
 pub(crate) fn read(path: &Path) -> io::Result<Vec<u8>> {
     read_open(File::open(path)?)
 }
 
 pub(crate) fn read_open(file: File) -> io::Result<Vec<u8>> {
-    read_at_most(file, USUAL_MIB)
+    read_at_most(file, DEFAULT_MAX_MIB)
 }
 
 /// The file may be a pipe, which has no length.

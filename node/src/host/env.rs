@@ -11,7 +11,7 @@ use std::time::{SystemTime, UNIX_EPOCH};
 
 /// The argument of `Node::start`.
 #[derive(Clone)]
-pub struct Env {
+pub struct NodeEnv {
     pub clock: Arc<dyn Clock>,
     /// Randomness for keys, nonces and ids.
     pub entropy: Arc<dyn Entropy>,
@@ -22,7 +22,7 @@ pub struct Env {
     pub manual: &'static [ManualPage],
 }
 
-impl Env {
+impl NodeEnv {
     /// The real environment, with the credential that the host gives this process, if any.
     ///
     /// # Errors
@@ -35,7 +35,7 @@ impl Env {
     }
 }
 
-impl Env {
+impl NodeEnv {
     /// The same environment with a clock that is wrong, for drills.
     #[must_use]
     pub fn with_clock_offset(self, milliseconds: i64) -> Self {
@@ -43,16 +43,16 @@ impl Env {
             return self;
         }
         tracing::warn!(milliseconds, "a drill: this node's clock is set wrong on purpose");
-        Self { clock: Arc::new(WrongClock { right: self.clock, milliseconds }), ..self }
+        Self { clock: Arc::new(OffsetClock { right: self.clock, milliseconds }), ..self }
     }
 }
 
-struct WrongClock {
+struct OffsetClock {
     right: Arc<dyn Clock>,
     milliseconds: i64,
 }
 
-impl Clock for WrongClock {
+impl Clock for OffsetClock {
     fn now(&self) -> Timestamp {
         Timestamp(self.right.now().0.saturating_add_signed(self.milliseconds))
     }

@@ -5,20 +5,20 @@ use async_trait::async_trait;
 use passquorum_domain::ports::{
     Clock as _, ClusterStatus, Consensus, Consistency, LogPositions, ProposeError, ReadError, fresh_uuid,
 };
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::state::outcome::Outcome;
+use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{NodeId, RequestId};
 use std::sync::{Arc, Mutex};
 
 /// Applies each proposal at once.
 #[derive(Default)]
-pub(crate) struct FakeConsensus(Mutex<State>);
+pub(crate) struct FakeConsensus(Mutex<RealmState>);
 
 impl FakeConsensus {
-    pub(crate) fn with(state: State) -> Self {
+    pub(crate) fn with(state: RealmState) -> Self {
         Self(Mutex::new(state))
     }
 
@@ -37,15 +37,15 @@ impl FakeConsensus {
 
 #[async_trait]
 impl Consensus for FakeConsensus {
-    async fn propose(&self, command: Command) -> Result<Outcome, ProposeError> {
+    async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         Ok(self.0.lock().unwrap().apply(command).outcome)
     }
 
-    async fn read(&self, _: Consistency) -> Result<Arc<State>, ReadError> {
+    async fn read(&self, _: Consistency) -> Result<Arc<RealmState>, ReadError> {
         Ok(self.local())
     }
 
-    fn local(&self) -> Arc<State> {
+    fn local(&self) -> Arc<RealmState> {
         Arc::new(self.0.lock().unwrap().clone())
     }
 

@@ -1,5 +1,5 @@
 //! Protects a node's private keys on its disk with more than their file mode. The host can give the process a secret
-//! at its start, as systemd does with the credential [`CREDENTIAL`] (`LoadCredentialEncrypted=`, which can bind it to
+//! at its start, as systemd does with the credential [`CREDENTIAL_NAME`] (`LoadCredentialEncrypted=`, which can bind it to
 //! the host's TPM). The files are then encrypted with it, and a copy of the disk alone reveals nothing.
 //!
 //! Files from before the credential existed are read as they are, and encrypted at the next start with one.
@@ -15,34 +15,34 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use zeroize::Zeroizing;
 
-pub const CREDENTIAL: &str = "passquorum-node-key";
+pub const CREDENTIAL_NAME: &str = "passquorum-node-key";
 /// Anything shorter is refused as too weak.
-const SHORTEST: usize = 16;
+const MIN_CREDENTIAL_LEN: usize = 16;
 /// The first bytes of an encrypted file. The nonce and the ciphertext follow.
 const MAGIC: &[u8] = b"passquorum sealed file 1\n";
-const NONCE: usize = 24;
+const NONCE_LEN: usize = 24;
 
 /// Why a protected file or the credential cannot be used.
 #[derive(Debug, thiserror::Error)]
 pub enum ProtectionError {
     #[error(transparent)]
     File(#[from] SecretFileError),
-    #[error("{0} has fewer than {SHORTEST} bytes; create it with: head -c 32 /dev/urandom")]
+    #[error("{0} has fewer than {MIN_CREDENTIAL_LEN} bytes; create it with: head -c 32 /dev/urandom")]
     ShortCredential(PathBuf),
     #[error("{path}: {source}")]
     Credential { path: PathBuf, source: std::io::Error },
     /// The file is encrypted, and there is no credential.
     #[error(
-        "{0} is encrypted with the systemd credential {CREDENTIAL}, which this process did not get; start the node \
+        "{0} is encrypted with the systemd credential {CREDENTIAL_NAME}, which this process did not get; start the node \
          with its systemd unit, and recover it with the same credential: systemd-run --pty --uid=passquorum \
-         -p LoadCredentialEncrypted={CREDENTIAL}:FILE passquorum recover --dir DIR"
+         -p LoadCredentialEncrypted={CREDENTIAL_NAME}:FILE passquorum recover --dir DIR"
     )]
     NoCredential(PathBuf),
     /// The file was encrypted with another credential, or is damaged.
     #[error(
-        "{0} cannot be decrypted with the systemd credential {CREDENTIAL}: the credential is another one, or the file is damaged"
+        "{0} cannot be decrypted with the systemd credential {CREDENTIAL_NAME}: the credential is another one, or the file is damaged"
     )]
-    DoesNotOpen(PathBuf),
+    DecryptionFailed(PathBuf),
 }
 
 /// The key that encrypts files, if the host gives one.
@@ -53,7 +53,7 @@ pub struct KeyProtection {
 }
 
 /// The content of a file, and whether the file was already protected as it should be.
-pub(crate) struct Read {
+pub(crate) struct KeyFileContent {
     pub(crate) content: Zeroizing<Vec<u8>>,
     pub(crate) is_as_wanted: bool,
 }
@@ -71,7 +71,7 @@ impl KeyProtection {
     /// The credential exists and cannot be used.
     pub fn of_host(folder: Option<&OsStr>, entropy: Arc<dyn Entropy>) -> Result<Self, ProtectionError> {
         let Some(folder) = folder else { return Ok(Self::by_mode_only(entropy)) };
-        let path = Path::new(folder).join(CREDENTIAL);
+        let path = Path::new(folder).join(CREDENTIAL_NAME);
         let secret = match std::fs::read(&path) {
             Ok(secret) => Zeroizing::new(secret),
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => {
@@ -79,7 +79,7 @@ impl KeyProtection {
             }
             Err(source) => return Err(ProtectionError::Credential { path, source }),
         };
-        if secret.len() < SHORTEST {
+        if secret.len() < MIN_CREDENTIAL_LEN {
             return Err(ProtectionError::ShortCredential(path));
         }
         let mut key = Zeroizing::new([0; 32]);
@@ -93,27 +93,27 @@ impl KeyProtection {
     /// Writes a file, encrypted if there is a key. After a crash the file has either the old or the new content.
     pub(crate) fn write(&self, path: &Path, content: &[u8]) -> Result<(), ProtectionError> {
         let Some(key) = &self.key else { return Ok(secret_file::write(path, content)?) };
-        let mut nonce = [0; NONCE];
+        let mut nonce = [0; NONCE_LEN];
         self.entropy.fill(&mut nonce);
         let payload = Payload { msg: content, aad: name(path) };
         let sealed = cipher(key).encrypt(XNonce::from_slice(&nonce), payload);
         // XChaCha20-Poly1305 refuses only messages beyond 256 GiB.
-        let sealed = sealed.map_err(|_| ProtectionError::DoesNotOpen(path.to_owned()))?;
+        let sealed = sealed.map_err(|_| ProtectionError::DecryptionFailed(path.to_owned()))?;
         Ok(secret_file::write(path, &[MAGIC, &nonce, &sealed].concat())?)
     }
 
     /// Reads a file, encrypted or not.
-    pub(crate) fn read(&self, path: &Path) -> Result<Read, ProtectionError> {
+    pub(crate) fn read(&self, path: &Path) -> Result<KeyFileContent, ProtectionError> {
         let content = secret_file::read(path)?;
         let Some(rest) = content.strip_prefix(MAGIC) else {
-            return Ok(Read { content, is_as_wanted: self.key.is_none() });
+            return Ok(KeyFileContent { content, is_as_wanted: self.key.is_none() });
         };
         let key = self.key.as_ref().ok_or_else(|| ProtectionError::NoCredential(path.to_owned()))?;
-        let does_not_open = || ProtectionError::DoesNotOpen(path.to_owned());
-        let (nonce, ciphertext) = rest.split_at_checked(NONCE).ok_or_else(does_not_open)?;
+        let does_not_open = || ProtectionError::DecryptionFailed(path.to_owned());
+        let (nonce, ciphertext) = rest.split_at_checked(NONCE_LEN).ok_or_else(does_not_open)?;
         let payload = Payload { msg: ciphertext, aad: name(path) };
         let clear = cipher(key).decrypt(XNonce::from_slice(nonce), payload).map_err(|_| does_not_open())?;
-        Ok(Read { content: Zeroizing::new(clear), is_as_wanted: true })
+        Ok(KeyFileContent { content: Zeroizing::new(clear), is_as_wanted: true })
     }
 }
 
@@ -133,7 +133,7 @@ mod tests {
 
     fn with(secret: &str) -> (tempfile::TempDir, KeyProtection) {
         let folder = tempfile::tempdir().unwrap();
-        std::fs::write(folder.path().join(CREDENTIAL), secret).unwrap();
+        std::fs::write(folder.path().join(CREDENTIAL_NAME), secret).unwrap();
         let protection = KeyProtection::of_host(Some(folder.path().as_os_str()), Arc::new(SystemEntropy));
         (folder, protection.unwrap())
     }
@@ -151,10 +151,10 @@ mod tests {
         assert_eq!((read.content.as_slice(), read.is_as_wanted), (&b"private"[..], true));
 
         std::fs::rename(&path, &other_path).unwrap();
-        assert!(matches!(protection.read(&other_path), Err(ProtectionError::DoesNotOpen(_))));
+        assert!(matches!(protection.read(&other_path), Err(ProtectionError::DecryptionFailed(_))));
         std::fs::rename(&other_path, &path).unwrap();
         let (_kept, other) = with("another credential");
-        assert!(matches!(other.read(&path), Err(ProtectionError::DoesNotOpen(_))));
+        assert!(matches!(other.read(&path), Err(ProtectionError::DecryptionFailed(_))));
         let none = KeyProtection::by_mode_only(Arc::new(SystemEntropy));
         assert!(matches!(none.read(&path), Err(ProtectionError::NoCredential(_))));
     }
@@ -174,7 +174,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let of_host = || KeyProtection::of_host(Some(folder.path().as_os_str()), Arc::new(SystemEntropy));
         assert!(of_host().unwrap().key.is_none());
-        std::fs::write(folder.path().join(CREDENTIAL), "short").unwrap();
+        std::fs::write(folder.path().join(CREDENTIAL_NAME), "short").unwrap();
         assert!(matches!(of_host(), Err(ProtectionError::ShortCredential(_))));
     }
 }

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 /// Why the directory cannot be claimed.
 #[derive(Debug, thiserror::Error)]
-pub enum ClaimError {
+pub enum PidFileError {
     #[error("{0} is in use by a node that is already running")]
     Running(PathBuf),
     #[error("{path}: {source}")]
@@ -23,12 +23,12 @@ pub struct PidFile {
 }
 
 impl PidFile {
-    pub fn claim(path: &Path) -> Result<Self, ClaimError> {
-        let io = |source| ClaimError::Io { path: path.to_owned(), source };
+    pub fn claim(path: &Path) -> Result<Self, PidFileError> {
+        let io = |source| PidFileError::Io { path: path.to_owned(), source };
         let mut file = open(path, true).map_err(io)?;
         match file.try_lock() {
             Ok(()) => {}
-            Err(TryLockError::WouldBlock) => return Err(ClaimError::Running(path.to_owned())),
+            Err(TryLockError::WouldBlock) => return Err(PidFileError::Running(path.to_owned())),
             Err(TryLockError::Error(error)) => return Err(io(error)),
         }
         file.set_len(0).map_err(io)?;
@@ -75,7 +75,7 @@ mod tests {
         wait_until_ended(&path).unwrap();
         let claim = PidFile::claim(&path).unwrap();
         assert_eq!(running(&path), Some(std::process::id()));
-        assert!(matches!(PidFile::claim(&path), Err(ClaimError::Running(_))));
+        assert!(matches!(PidFile::claim(&path), Err(PidFileError::Running(_))));
         drop(claim);
         // A process that another test starts has a copy of all open files for a moment.
         wait_until_ended(&path).unwrap();

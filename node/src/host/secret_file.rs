@@ -2,7 +2,7 @@
 
 use super::bounded_file;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_text::{NotText, decode};
+use passquorum_text::{DecodeTextError, decode};
 use secrecy::SecretString;
 use std::fs::{File, OpenOptions};
 use std::io::{self, Write};
@@ -17,13 +17,13 @@ pub enum SecretFileError {
         "{}: other users can read {path} (mode {mode:03o}); remove their rights: chmod 600 {path}",
         ErrorCode::KeyExposed
     )]
-    TooOpen { path: PathBuf, mode: u32 },
+    InsecureMode { path: PathBuf, mode: u32 },
     #[error(
         "{}: {path} belongs to user {owner}, and this runs as user {user}; {}",
         ErrorCode::KeyExposed,
         whose_turn(path, *owner, *user)
     )]
-    NotOurs { path: PathBuf, owner: u32, user: u32 },
+    WrongOwner { path: PathBuf, owner: u32, user: u32 },
     #[error("{path}: {source}")]
     Io { path: PathBuf, source: io::Error },
 }
@@ -48,7 +48,7 @@ pub fn read(path: &Path) -> Result<Zeroizing<Vec<u8>>, SecretFileError> {
     let user = rustix::process::geteuid().as_raw();
     let file = File::open(path).map_err(|error| match path.metadata() {
         Ok(found) if error.kind() == io::ErrorKind::PermissionDenied && found.uid() != user => {
-            SecretFileError::NotOurs { path: path.to_owned(), owner: found.uid(), user }
+            SecretFileError::WrongOwner { path: path.to_owned(), owner: found.uid(), user }
         }
         _ => SecretFileError::io(path)(error),
     })?;
@@ -58,7 +58,7 @@ pub fn read(path: &Path) -> Result<Zeroizing<Vec<u8>>, SecretFileError> {
 }
 
 /// The secret in a file: its first line, without byte order mark and line end.
-pub fn first_line(saved: &[u8]) -> Result<SecretString, NotText> {
+pub fn first_line(saved: &[u8]) -> Result<SecretString, DecodeTextError> {
     let text = Zeroizing::new(decode(saved)?.text);
     Ok(SecretString::from(text.split('\n').next().unwrap_or_default()))
 }
@@ -67,10 +67,10 @@ pub fn first_line(saved: &[u8]) -> Result<SecretString, NotText> {
 /// because root can read everything anyway.
 fn check(path: &Path, mode: u32, owner: u32, user: u32) -> Result<(), SecretFileError> {
     if mode & 0o077 != 0 {
-        return Err(SecretFileError::TooOpen { path: path.to_owned(), mode });
+        return Err(SecretFileError::InsecureMode { path: path.to_owned(), mode });
     }
     if owner != user && owner != 0 {
-        return Err(SecretFileError::NotOurs { path: path.to_owned(), owner, user });
+        return Err(SecretFileError::WrongOwner { path: path.to_owned(), owner, user });
     }
     Ok(())
 }
@@ -160,7 +160,7 @@ mod tests {
         assert_eq!(read(&path).unwrap().as_slice(), b"second");
         std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o640)).unwrap();
         let error = read(&path).unwrap_err();
-        assert!(matches!(error, SecretFileError::TooOpen { mode: 0o640, .. }), "{error}");
+        assert!(matches!(error, SecretFileError::InsecureMode { mode: 0o640, .. }), "{error}");
         assert!(error.to_string().contains("PQ-KEY-EXPOSED") && error.to_string().contains("chmod 600"));
     }
 

@@ -2,7 +2,7 @@
 //!
 //! The socket has mode 0600. Its requests carry [`LocalOperator`], which gives them every scope of the API.
 
-use crate::host::stop::Stop;
+use crate::host::shutdown::ShutdownSignal;
 use crate::http::connection;
 use axum::Router;
 use passquorum_sites::LocalOperator;
@@ -34,7 +34,7 @@ pub(crate) fn bind(path: &Path) -> Result<UnixListener, SocketError> {
 }
 
 /// Serves until the signal to stop.
-pub(crate) async fn serve(listener: UnixListener, router: Router, mut stop: Stop) {
+pub(crate) async fn serve(listener: UnixListener, router: Router, mut stop: ShutdownSignal) {
     let mut connections = tokio::task::JoinSet::new();
     loop {
         let accepted = tokio::select! {

@@ -7,13 +7,13 @@
 //! This module does not know what is sent or what an answer means.
 
 use crate::config::OutgoingProxy;
-use crate::http::connection::{self, Answer, AskError};
+use crate::http::connection::{self, HttpRequestError, StreamingResponse};
 use crate::http::tunnel;
 use bytes::Bytes;
 use http::{HeaderMap, HeaderValue, Method, Request, header};
 use http_body_util::Full;
-use passquorum_containment::{Panicked, contain, contained};
-use passquorum_text::Certificates;
+use passquorum_containment::{PanicError, contain, contained};
+use passquorum_text::CertificateFile;
 use rustls::RootCertStore;
 use rustls::crypto::ring;
 use rustls_pki_types::{CertificateDer, ServerName};
@@ -31,7 +31,7 @@ pub(crate) enum TrustError {
     #[error("{0}")]
     Unusable(String),
     #[error("this host has no certificate authorities to check the server's certificate ({0})")]
-    NoneOnHost(String),
+    NoSystemRoots(String),
     /// The server's name is not valid, or TLS cannot be set up.
     #[error("{0}")]
     Tls(String),
@@ -47,10 +47,10 @@ pub(crate) enum SendError {
     Untrusted(io::Error),
     /// The connection broke, or the answer is not HTTP.
     #[error("{0}")]
-    Broken(#[from] AskError),
+    Http(#[from] HttpRequestError),
     /// A library panicked while it parsed the answer.
     #[error("{0}")]
-    Panicked(#[from] Panicked),
+    Panicked(#[from] PanicError),
 }
 
 /// The authorities in a file or a setting. There must be at least one.
@@ -61,7 +61,7 @@ pub(crate) fn authorities(saved: &[u8]) -> Result<RootCertStore, TrustError> {
 fn read_authorities(saved: &[u8]) -> Result<RootCertStore, TrustError> {
     let bad = |error: &dyn std::fmt::Display| TrustError::Unusable(error.to_string());
     let mut roots = RootCertStore::empty();
-    for certificate in Certificates::read(saved).map_err(|error| bad(&error))?.der {
+    for certificate in CertificateFile::read(saved).map_err(|error| bad(&error))?.der {
         roots.add(CertificateDer::from(certificate)).map_err(|error| bad(&error))?;
     }
     Ok(roots)
@@ -74,22 +74,22 @@ pub(crate) fn host_authorities() -> Result<RootCertStore, TrustError> {
     roots.add_parsable_certificates(found.certs);
     if roots.is_empty() {
         let why = found.errors.first().map_or("none were found".to_owned(), ToString::to_string);
-        return Err(TrustError::NoneOnHost(why));
+        return Err(TrustError::NoSystemRoots(why));
     }
     Ok(roots)
 }
 
 /// After this time without a connection, the next address of the host is tried.
-const DIAL: Duration = Duration::from_secs(3);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 
-pub(crate) struct Server {
+pub(crate) struct HttpEndpoint {
     host: String,
     port: u16,
     tls: Option<(TlsConnector, ServerName<'static>)>,
     proxy: Option<OutgoingProxy>,
 }
 
-impl Server {
+impl HttpEndpoint {
     /// A server. TLS is used if there are authorities that may sign its certificate.
     pub(crate) fn new(host: &str, port: u16, trusted: Option<RootCertStore>) -> Result<Self, TrustError> {
         let tls = trusted.map(|roots| connector(host, roots, Some("http/1.1"))).transpose()?;
@@ -122,7 +122,7 @@ impl Server {
         path: &str,
         headers: HeaderMap,
         body: Vec<u8>,
-    ) -> Result<Answer, SendError> {
+    ) -> Result<StreamingResponse, SendError> {
         self.send(Method::POST, authority, path, headers, body).await
     }
 
@@ -134,7 +134,7 @@ impl Server {
         path: &str,
         headers: HeaderMap,
         body: Vec<u8>,
-    ) -> Result<Answer, SendError> {
+    ) -> Result<StreamingResponse, SendError> {
         let invalid = |what| SendError::Unreachable(io::Error::new(io::ErrorKind::InvalidInput, what));
         let mut request = Request::new(Full::new(Bytes::from(body)));
         *request.method_mut() = method;
@@ -145,7 +145,7 @@ impl Server {
         contained(self.ask(request)).await?
     }
 
-    async fn ask(&self, request: Request<Full<Bytes>>) -> Result<Answer, SendError> {
+    async fn ask(&self, request: Request<Full<Bytes>>) -> Result<StreamingResponse, SendError> {
         let stream = self.connect().await.map_err(SendError::Unreachable)?;
         let answer = match &self.tls {
             None => connection::begin(stream, request).await,
@@ -166,7 +166,7 @@ pub(crate) async fn dial(host: &str, port: u16) -> io::Result<TcpStream> {
 async fn dial_at(server: impl ToSocketAddrs) -> io::Result<TcpStream> {
     let mut last = io::Error::new(io::ErrorKind::NotFound, "its host has no address");
     for address in lookup_host(server).await? {
-        match timeout(DIAL, TcpStream::connect(address)).await {
+        match timeout(CONNECT_TIMEOUT, TcpStream::connect(address)).await {
             Ok(Ok(stream)) => {
                 stream.set_nodelay(true)?;
                 return Ok(stream);

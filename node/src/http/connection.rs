@@ -3,7 +3,7 @@
 //! A served connection has three time limits: for the head of a request, for a whole request, and for a peer that
 //! reads nothing of the answer. When the node stops, the connection ends after the current answer.
 
-use crate::host::stop::Stop;
+use crate::host::shutdown::ShutdownSignal;
 use crate::http::retry_after::retry_after;
 use crate::http::write_deadline::WriteDeadline;
 use axum::Router;
@@ -14,7 +14,7 @@ use http_body_util::{BodyExt, Full, Limited};
 use hyper::body::Incoming;
 use hyper::service::service_fn;
 use hyper_util::rt::{TokioIo, TokioTimer};
-use passquorum_containment::{Panicked, contained};
+use passquorum_containment::{PanicError, contained};
 use passquorum_sites::guard_headers;
 use std::convert::Infallible;
 use std::time::Duration;
@@ -23,17 +23,17 @@ use tokio::task::JoinHandle;
 use tower::ServiceExt as _;
 
 /// The time limit for the head of a request. It also limits how long a connection may be idle.
-const HEAD_TIME: Duration = Duration::from_secs(30);
-const REQUEST_TIME: Duration = Duration::from_secs(60);
+const HEADER_TIMEOUT: Duration = Duration::from_secs(30);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 /// The time limit for a peer that reads nothing of an answer.
-const TAKE_TIME: Duration = Duration::from_secs(30);
-const FAREWELL_TIME: Duration = Duration::from_secs(5);
+const WRITE_TIMEOUT: Duration = Duration::from_secs(30);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
 /// The largest Kerberos token of Windows takes 64,000 bytes in a header.
-const HEAD_SIZE: usize = 72 * 1024;
-const ANSWER_SIZE: usize = 16 * 1024 * 1024;
+const MAX_HEADER_BYTES: usize = 72 * 1024;
+const MAX_RESPONSE_BYTES: usize = 16 * 1024 * 1024;
 
 /// Serves requests until the peer leaves or the node stops. Adds `caller` to the extensions of each request.
-pub(crate) async fn serve<S, C>(stream: S, router: Router, caller: C, mut stop: Stop)
+pub(crate) async fn serve<S, C>(stream: S, router: Router, caller: C, mut stop: ShutdownSignal)
 where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
     C: Clone + Send + Sync + 'static,
@@ -42,7 +42,7 @@ where
         request.extensions_mut().insert(caller.clone());
         let answer = router.clone().oneshot(request);
         async move {
-            let timely = tokio::time::timeout(REQUEST_TIME, answer).await;
+            let timely = tokio::time::timeout(REQUEST_TIMEOUT, answer).await;
             let mut response = match timely {
                 Ok(Ok(response)) => response,
                 Ok(Err(never)) => match never {},
@@ -54,15 +54,15 @@ where
     });
     let connection = hyper::server::conn::http1::Builder::new()
         .timer(TokioTimer::new())
-        .header_read_timeout(HEAD_TIME)
-        .max_buf_size(HEAD_SIZE)
-        .serve_connection(TokioIo::new(WriteDeadline::new(stream, TAKE_TIME)), service);
+        .header_read_timeout(HEADER_TIMEOUT)
+        .max_buf_size(MAX_HEADER_BYTES)
+        .serve_connection(TokioIo::new(WriteDeadline::new(stream, WRITE_TIMEOUT)), service);
     tokio::pin!(connection);
     let ended = tokio::select! {
         ended = connection.as_mut() => ended,
         () = stop.stopped() => {
             connection.as_mut().graceful_shutdown();
-            tokio::time::timeout(FAREWELL_TIME, connection).await.unwrap_or(Ok(()))
+            tokio::time::timeout(SHUTDOWN_TIMEOUT, connection).await.unwrap_or(Ok(()))
         }
     };
     if let Err(error) = ended {
@@ -81,7 +81,7 @@ fn too_slow() -> Response<Body> {
 
 /// Why no answer came.
 #[derive(Debug, thiserror::Error)]
-pub enum AskError {
+pub enum HttpRequestError {
     /// The connection broke, or the answer is not HTTP.
     #[error("the connection failed: {0}")]
     Http(#[from] hyper::Error),
@@ -91,7 +91,10 @@ pub enum AskError {
 }
 
 /// Sends one request over a new stream and reads the whole answer. The caller sets the deadline.
-pub(crate) async fn ask<S>(stream: S, request: Request<Full<Bytes>>) -> Result<Response<Bytes>, AskError>
+pub(crate) async fn ask<S>(
+    stream: S,
+    request: Request<Full<Bytes>>,
+) -> Result<Response<Bytes>, HttpRequestError>
 where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
@@ -99,34 +102,37 @@ where
 }
 
 /// Sends one request over a new stream and reads the head of the answer. The caller sets the deadline.
-pub(crate) async fn begin<S>(stream: S, request: Request<Full<Bytes>>) -> Result<Answer, AskError>
+pub(crate) async fn begin<S>(
+    stream: S,
+    request: Request<Full<Bytes>>,
+) -> Result<StreamingResponse, HttpRequestError>
 where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
     let (mut sender, connection) = hyper::client::conn::http1::handshake(TokioIo::new(stream)).await?;
     // The library parses the server's answer. If it panics, the request fails.
-    let driver = Driver(tokio::spawn(contained(connection)));
+    let driver = ConnectionTask(tokio::spawn(contained(connection)));
     let (head, body) = sender.send_request(request).await?.into_parts();
-    Ok(Answer { head, body, _driver: driver })
+    Ok(StreamingResponse { head, body, _driver: driver })
 }
 
 /// An answer whose body was not read yet.
-pub(crate) struct Answer {
+pub(crate) struct StreamingResponse {
     head: http::response::Parts,
     body: Incoming,
-    _driver: Driver,
+    _driver: ConnectionTask,
 }
 
 /// The task that drives a connection. It ends when this is dropped.
-struct Driver(JoinHandle<Result<Result<(), hyper::Error>, Panicked>>);
+struct ConnectionTask(JoinHandle<Result<Result<(), hyper::Error>, PanicError>>);
 
-impl Drop for Driver {
+impl Drop for ConnectionTask {
     fn drop(&mut self) {
         self.0.abort();
     }
 }
 
-impl Answer {
+impl StreamingResponse {
     pub(crate) fn status(&self) -> StatusCode {
         self.head.status
     }
@@ -141,7 +147,7 @@ impl Answer {
     }
 
     /// The next piece of the body, or `None` at its end.
-    pub(crate) async fn piece(&mut self) -> Result<Option<Bytes>, AskError> {
+    pub(crate) async fn piece(&mut self) -> Result<Option<Bytes>, HttpRequestError> {
         loop {
             match self.body.frame().await.transpose()? {
                 None => return Ok(None),
@@ -155,8 +161,9 @@ impl Answer {
     }
 
     /// The answer with its whole body.
-    pub(crate) async fn whole(self) -> Result<Response<Bytes>, AskError> {
-        let body = Limited::new(self.body, ANSWER_SIZE).collect().await.map_err(AskError::Body)?;
+    pub(crate) async fn whole(self) -> Result<Response<Bytes>, HttpRequestError> {
+        let body =
+            Limited::new(self.body, MAX_RESPONSE_BYTES).collect().await.map_err(HttpRequestError::Body)?;
         Ok(Response::from_parts(self.head, body.to_bytes()))
     }
 }
@@ -164,7 +171,7 @@ impl Answer {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::host::stop;
+    use crate::host::shutdown;
     use axum::routing::{get, post};
     use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
     use tokio::time::Instant;
@@ -178,13 +185,13 @@ mod tests {
     /// The same for a node with further routes.
     async fn answer_of(others: Router, bytes: &str) -> (String, Duration) {
         let (mut client, server) = tokio::io::duplex(1024);
-        let (_stopper, stop) = stop::channel();
+        let (_stopper, stop) = shutdown::channel();
         let router = others.route("/", post(|body: Bytes| async move { body }));
         let begun = Instant::now();
         let served = tokio::spawn(serve(server, router, (), stop));
         client.write_all(bytes.as_bytes()).await.unwrap();
         let mut answer = String::new();
-        let answered = tokio::time::timeout(REQUEST_TIME * 10, client.read_to_string(&mut answer)).await;
+        let answered = tokio::time::timeout(REQUEST_TIMEOUT * 10, client.read_to_string(&mut answer)).await;
         answered.expect("the connection is never ended").unwrap();
         served.await.unwrap();
         (answer, begun.elapsed())
@@ -194,7 +201,7 @@ mod tests {
     async fn a_head_that_does_not_come_ends_the_connection() {
         for head in ["", "POST / HTTP/1.1\r\nHost: x\r\nX: a"] {
             let (_, took) = answer_to(head).await;
-            assert_eq!(took.as_secs(), HEAD_TIME.as_secs(), "{head}");
+            assert_eq!(took.as_secs(), HEADER_TIMEOUT.as_secs(), "{head}");
         }
     }
 
@@ -202,7 +209,7 @@ mod tests {
     async fn a_body_that_does_not_come_is_told_so_and_ends_the_connection() {
         let (answer, took) = answer_to("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 9\r\n\r\nhalf").await;
         assert!(answer.starts_with("HTTP/1.1 408"), "{answer}");
-        assert_eq!(took.as_secs(), REQUEST_TIME.as_secs());
+        assert_eq!(took.as_secs(), REQUEST_TIMEOUT.as_secs());
     }
 
     #[tokio::test(start_paused = true)]
@@ -239,6 +246,6 @@ mod tests {
     async fn a_kept_connection_that_asks_nothing_more_is_ended() {
         let (answer, took) = answer_to("POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\n\r\nhi").await;
         assert!(answer.starts_with("HTTP/1.1 200") && answer.ends_with("hi"), "{answer}");
-        assert_eq!(took.as_secs(), HEAD_TIME.as_secs());
+        assert_eq!(took.as_secs(), HEADER_TIMEOUT.as_secs());
     }
 }

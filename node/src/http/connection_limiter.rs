@@ -1,8 +1,10 @@
 //! Limits the connections to the HTTPS port, in total and for each source address. A trusted proxy stands for many
 //! clients, so only the total applies to it. The sites limit each client behind a proxy.
 
-use crate::config::{Network, SiteConnections};
-use passquorum_domain::rate_limit::{Limit, Permit, Refusals, Source, SourceSemaphore};
+use crate::config::{IpNetwork, SiteConnectionLimits};
+use passquorum_domain::rate_limit::{
+    LimitKind, NetworkSource, RefusalCounters, SourcePermit, SourceSemaphore,
+};
 use passquorum_raft::refuse;
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -13,19 +15,19 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 pub struct ConnectionLimiter {
     room: Arc<Semaphore>,
     places: Arc<SourceSemaphore>,
-    trusted: Vec<Network>,
-    refusals: Arc<Refusals>,
+    trusted: Vec<IpNetwork>,
+    refusals: Arc<RefusalCounters>,
 }
 
 /// A place for one connection, as long as this is held.
-pub(crate) struct Admitted {
+pub(crate) struct ConnectionPermit {
     _room: OwnedSemaphorePermit,
-    _place: Option<Permit>,
+    _place: Option<SourcePermit>,
 }
 
 impl ConnectionLimiter {
     #[must_use]
-    pub fn new(most: SiteConnections, trusted: Vec<Network>, refusals: Arc<Refusals>) -> Self {
+    pub fn new(most: SiteConnectionLimits, trusted: Vec<IpNetwork>, refusals: Arc<RefusalCounters>) -> Self {
         let room = Arc::new(Semaphore::new(most.in_all));
         Self { room, places: SourceSemaphore::of_each_source(most.per_source), trusted, refusals }
     }
@@ -34,7 +36,7 @@ impl ConnectionLimiter {
     /// happens.
     pub(crate) async fn room(&self) -> Option<OwnedSemaphorePermit> {
         if self.room.available_permits() == 0 {
-            refuse(&self.refusals, Limit::Connections);
+            refuse(&self.refusals, LimitKind::Connections);
         }
         Arc::clone(&self.room).acquire_owned().await.ok()
     }
@@ -44,20 +46,20 @@ impl ConnectionLimiter {
     }
 
     /// Accepts a connection from an address, unless that address has reached its limit.
-    pub(crate) fn admit(&self, room: OwnedSemaphorePermit, address: IpAddr) -> Option<Admitted> {
+    pub(crate) fn admit(&self, room: OwnedSemaphorePermit, address: IpAddr) -> Option<ConnectionPermit> {
         if self.trusts(address) {
-            return Some(Admitted { _room: room, _place: None });
+            return Some(ConnectionPermit { _room: room, _place: None });
         }
-        let place = self.places.take(Source::from(address));
+        let place = self.places.take(NetworkSource::from(address));
         if place.is_none() {
-            refuse(&self.refusals, Limit::SourceConnections);
+            refuse(&self.refusals, LimitKind::SourceConnections);
         }
-        Some(Admitted { _room: room, _place: Some(place?) })
+        Some(ConnectionPermit { _room: room, _place: Some(place?) })
     }
 
     /// The counter of refused connections.
     #[cfg(test)]
-    pub(crate) fn refusals(&self) -> Arc<Refusals> {
+    pub(crate) fn refusals(&self) -> Arc<RefusalCounters> {
         Arc::clone(&self.refusals)
     }
 }

@@ -3,8 +3,8 @@
 //! Each handshake runs in its own task with a deadline. The number of connections is limited, in total and for each
 //! source. So slow peers do not delay other clients.
 
-use crate::config::{HostPort, Network, NodeConfig};
-use crate::host::stop::Stop;
+use crate::config::{HostPort, IpNetwork, NodeConfig};
+use crate::host::shutdown::ShutdownSignal;
 use crate::http::connection_limiter::ConnectionLimiter;
 use crate::http::{connection, proxy_protocol};
 use axum::Router;
@@ -19,9 +19,9 @@ use tokio::net::{TcpListener, TcpStream, lookup_host};
 use tokio::sync::OwnedSemaphorePermit;
 use tokio_rustls::TlsAcceptor;
 
-const HANDSHAKE_TIME: Duration = Duration::from_secs(10);
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(10);
 /// How many new connections the kernel holds. Beyond the library's 128, a rush of visitors would lose packets and wait a second.
-const BACKLOG: i32 = 4096;
+const LISTEN_BACKLOG: i32 = 4096;
 
 #[derive(Debug, thiserror::Error)]
 pub enum ListenError {
@@ -32,7 +32,7 @@ pub enum ListenError {
 pub async fn bind(address: &str) -> Result<TcpListener, ListenError> {
     let bound = async {
         let listener = TcpListener::bind(address).await?;
-        SockRef::from(&listener).listen(BACKLOG)?;
+        SockRef::from(&listener).listen(LISTEN_BACKLOG)?;
         Ok(listener)
     };
     bound.await.map_err(|source| ListenError::Bind { address: address.to_owned(), source })
@@ -64,7 +64,7 @@ fn is_hidden(address: &HostPort, found: IpAddr) -> bool {
 #[derive(Clone)]
 pub enum PortProtocol {
     /// TLS. These load balancers send the PROXY protocol before it.
-    Tls { config: Arc<rustls::ServerConfig>, proxy_protocol_from: Arc<[Network]> },
+    Tls { config: Arc<rustls::ServerConfig>, proxy_protocol_from: Arc<[IpNetwork]> },
     /// Plain HTTP, from trusted proxies only.
     Plain,
 }
@@ -75,9 +75,9 @@ pub async fn serve(
     limiter: ConnectionLimiter,
     protocol: PortProtocol,
     router: Router,
-    mut stop: Stop,
+    mut stop: ShutdownSignal,
 ) {
-    let port = Arc::new(Port { limiter, protocol, router });
+    let port = Arc::new(ListenerContext { limiter, protocol, router });
     let mut connections = tokio::task::JoinSet::new();
     loop {
         // An idle port must hold no place, since the ports share them.
@@ -114,19 +114,19 @@ pub async fn serve(
     while connections.join_next().await.is_some() {}
 }
 
-struct Port {
+struct ListenerContext {
     limiter: ConnectionLimiter,
     protocol: PortProtocol,
     router: Router,
 }
 
-impl Port {
+impl ListenerContext {
     async fn serve(
         &self,
         mut stream: TcpStream,
         mut peer: IpAddr,
         room: OwnedSemaphorePermit,
-        mut stop: Stop,
+        mut stop: ShutdownSignal,
     ) -> io::Result<()> {
         stream.set_nodelay(true)?;
         if let PortProtocol::Tls { proxy_protocol_from, .. } = &self.protocol
@@ -156,18 +156,21 @@ impl Port {
     }
 }
 
-async fn in_time<T>(handshake: impl Future<Output = io::Result<T>>, stop: &mut Stop) -> io::Result<T> {
+async fn in_time<T>(
+    handshake: impl Future<Output = io::Result<T>>,
+    stop: &mut ShutdownSignal,
+) -> io::Result<T> {
     tokio::select! {
-        done = tokio::time::timeout(HANDSHAKE_TIME, handshake) => done?,
+        done = tokio::time::timeout(HANDSHAKE_TIMEOUT, handshake) => done?,
         () = stop.stopped() => Err(io::ErrorKind::Interrupted.into()),
     }
 }
 
 /// Logs once, since every connection of a balancer with the wrong setting fails. A check of the port alone sends nothing.
 fn warn_of_balancer(balancer: IpAddr, error: &io::Error) {
-    static SAID: Once = Once::new();
+    static WARN_ONCE: Once = Once::new();
     if error.kind() == io::ErrorKind::Other {
-        SAID.call_once(|| {
+        WARN_ONCE.call_once(|| {
             tracing::warn!(%balancer, %error, "turn the PROXY protocol on there, or remove it from site.proxy_protocol_from");
         });
     }

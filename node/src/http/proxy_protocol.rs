@@ -6,21 +6,21 @@ use std::net::IpAddr;
 use tokio::io::{AsyncRead, AsyncReadExt as _};
 
 /// The length of the shortest header, `PROXY UNKNOWN`.
-const SHORTEST: usize = 15;
-const LONGEST_LINE: usize = 107;
+const MIN_HEADER_LEN: usize = 15;
+const MAX_LINE_LEN: usize = 107;
 /// The most bytes of addresses and extensions in version 2.
-const LONGEST_PAYLOAD: usize = 4096;
+const MAX_PAYLOAD_LEN: usize = 4096;
 
 /// The client's address, or `None` for the balancer's own connection, such as a health check. It reads nothing after the header.
 pub(crate) async fn client(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<Option<IpAddr>> {
-    let mut header = vec![0; SHORTEST];
+    let mut header = vec![0; MIN_HEADER_LEN];
     stream.read_exact(&mut header).await?;
     if header.starts_with(v2::PROTOCOL_PREFIX) {
         header.push(stream.read_u8().await?);
         let length = header.last_chunk().map_or(0, |bytes| usize::from(u16::from_be_bytes(*bytes)));
-        stream.take(length.min(LONGEST_PAYLOAD) as u64).read_to_end(&mut header).await?;
+        stream.take(length.min(MAX_PAYLOAD_LEN) as u64).read_to_end(&mut header).await?;
     } else {
-        while header.starts_with(b"PROXY ") && !header.ends_with(b"\r\n") && header.len() < LONGEST_LINE {
+        while header.starts_with(b"PROXY ") && !header.ends_with(b"\r\n") && header.len() < MAX_LINE_LEN {
             header.push(stream.read_u8().await?);
         }
     }

@@ -4,7 +4,7 @@ use http::{HeaderMap, HeaderName, header};
 use std::time::{Duration, SystemTime};
 
 /// Longer times are cut to this, because they are probably a mistake.
-const LONGEST: Duration = Duration::from_secs(60 * 60);
+const MAX_DELAY: Duration = Duration::from_secs(60 * 60);
 
 /// The waiting time in an answer. The header has seconds, or a time by the server's own clock.
 pub(crate) fn retry_after(headers: &HeaderMap) -> Option<Duration> {
@@ -18,7 +18,7 @@ pub(crate) fn retry_after(headers: &HeaderMap) -> Option<Duration> {
             time(wanted)?.duration_since(now).ok()?
         }
     };
-    Some(pause.min(LONGEST))
+    Some(pause.min(MAX_DELAY))
 }
 
 #[cfg(test)]

@@ -1,11 +1,11 @@
 //! The node's way to RADIUS servers, message providers, identity providers and token servers: one HTTP request or one UDP socket at a time.
 
-use super::client::{self, SendError, Server};
+use super::client::{self, HttpEndpoint, SendError};
 use crate::config::OutgoingProxy;
 use async_trait::async_trait;
 use http::{HeaderMap, HeaderName, HeaderValue, Method, header};
 use passquorum_domain::config::factors::HttpMethod;
-use passquorum_domain::ports::{Datagrams, HttpRequest, HttpResponse, ServiceError, Services};
+use passquorum_domain::ports::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::time::Span;
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
@@ -15,8 +15,8 @@ use tokio::time::timeout;
 use zeroize::Zeroizing;
 
 /// The largest datagram of RADIUS.
-const DATAGRAM: usize = 4096;
-const LOOKUP: Duration = Duration::from_secs(3);
+const MAX_DATAGRAM_BYTES: usize = 4096;
+const LOOKUP_TIMEOUT: Duration = Duration::from_secs(3);
 
 #[derive(Clone, Default)]
 pub(crate) struct NetworkServices {
@@ -24,15 +24,15 @@ pub(crate) struct NetworkServices {
 }
 
 #[async_trait]
-impl Services for NetworkServices {
+impl ExternalServices for NetworkServices {
     async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         timeout(Duration::from_millis(request.timeout.0), ask(request, self.proxy.as_ref()))
             .await
-            .unwrap_or(Err(ServiceError::Late))
+            .unwrap_or(Err(ServiceError::Timeout))
     }
 
-    async fn udp(&self, server: &HostPort) -> Result<Box<dyn Datagrams>, ServiceError> {
-        let found = timeout(LOOKUP, lookup_host(server.as_str())).await;
+    async fn udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+        let found = timeout(LOOKUP_TIMEOUT, lookup_host(server.as_str())).await;
         let address = found.map_err(|_| unreachable("no name server answers"))?.map_err(unreachable)?.next();
         let address = address.ok_or_else(|| unreachable("its host has no address"))?;
         let own: SocketAddr = if address.is_ipv4() {
@@ -42,7 +42,7 @@ impl Services for NetworkServices {
         };
         let socket = UdpSocket::bind(own).await.map_err(unreachable)?;
         socket.connect(address).await.map_err(unreachable)?;
-        Ok(Box::new(Connected(socket)))
+        Ok(Box::new(ConnectedUdpSocket(socket)))
     }
 }
 
@@ -52,7 +52,7 @@ async fn ask(request: HttpRequest, proxy: Option<&OutgoingProxy>) -> Result<Http
         "" => client::host_authorities(),
         own => client::authorities(own.as_bytes()),
     });
-    let server = trusted.transpose().and_then(|trusted| Server::new(url.host(), url.port(), trusted));
+    let server = trusted.transpose().and_then(|trusted| HttpEndpoint::new(url.host(), url.port(), trusted));
     let server = server.map_err(|error| ServiceError::Untrusted(error.to_string()))?.through(proxy);
     let method = match method {
         HttpMethod::Get => Method::GET,
@@ -74,26 +74,29 @@ async fn ask(request: HttpRequest, proxy: Option<&OutgoingProxy>) -> Result<Http
     };
     let mut body = Zeroizing::new(Vec::new());
     while let Some(piece) = answer.piece().await.map_err(|error| ServiceError::Broken(error.to_string()))? {
-        if body.len().saturating_add(piece.len()) > HttpResponse::LARGEST {
-            return Err(ServiceError::Broken(format!("it is longer than {} bytes", HttpResponse::LARGEST)));
+        if body.len().saturating_add(piece.len()) > HttpResponse::MAX_BODY_BYTES {
+            return Err(ServiceError::Broken(format!(
+                "it is longer than {} bytes",
+                HttpResponse::MAX_BODY_BYTES
+            )));
         }
         body.extend_from_slice(&piece);
     }
     Ok(HttpResponse { status: answer.status().as_u16(), body })
 }
 
-struct Connected(UdpSocket);
+struct ConnectedUdpSocket(UdpSocket);
 
 #[async_trait]
-impl Datagrams for Connected {
+impl DatagramSocket for ConnectedUdpSocket {
     async fn send(&mut self, datagram: &[u8]) -> Result<(), ServiceError> {
         self.0.send(datagram).await.map(drop).map_err(unreachable)
     }
 
     async fn receive(&mut self, within: Span) -> Result<Vec<u8>, ServiceError> {
-        let mut datagram = vec![0; DATAGRAM];
+        let mut datagram = vec![0; MAX_DATAGRAM_BYTES];
         let received = timeout(Duration::from_millis(within.0), self.0.recv(&mut datagram)).await;
-        let length = received.map_err(|_| ServiceError::Late)?.map_err(unreachable)?;
+        let length = received.map_err(|_| ServiceError::Timeout)?.map_err(unreachable)?;
         datagram.truncate(length);
         Ok(datagram)
     }

@@ -11,7 +11,7 @@ use tokio::net::TcpStream;
 use zeroize::Zeroizing;
 
 /// The limit for the proxy's answer, which is short.
-const HEAD: usize = 16 * 1024;
+const MAX_RESPONSE_BYTES: usize = 16 * 1024;
 
 /// Asks the proxy at the other end of `tcp` to connect to `HOST:PORT`. The caller sets the deadline.
 pub(super) async fn open(tcp: &mut TcpStream, proxy: &OutgoingProxy, to: &str) -> io::Result<()> {
@@ -44,7 +44,7 @@ pub(crate) async fn connect(tcp: &mut TcpStream, to: &str, headers: &str) -> io:
     tcp.write_all(request.as_bytes()).await?;
     let mut head = Vec::new();
     while !head.ends_with(b"\r\n\r\n") {
-        if head.len() >= HEAD {
+        if head.len() >= MAX_RESPONSE_BYTES {
             return Err(io::Error::other("its answer is too long"));
         }
         head.push(tcp.read_u8().await?);

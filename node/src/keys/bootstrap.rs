@@ -1,17 +1,17 @@
 //! Creates a realm: generates its id, its authority and its key, certifies the first node, and prepares the first
 //! command of the log. The realm key leaves this process only in the first node's wrap.
 
-use crate::keys::authority::{Authority, AuthorityError, NewAuthority, verify};
-use crate::keys::certifier::{Holder, authority_key_context};
+use crate::keys::ca::{CaError, CertificateAuthority, NewCa, verify};
+use crate::keys::certifier::{CertificateSubject, authority_key_context};
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::{KeysError, NewKeys};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{Clock, Entropy, Vault, VaultError, fresh_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command, CreateRealm, NewNode};
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::{NodeId, RealmId, RequestId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_raft::PeerIdentity;
 use std::sync::Arc;
 
@@ -21,7 +21,7 @@ pub const FIRST_NODE: NodeId = NodeId(1);
 #[derive(Debug, thiserror::Error)]
 pub enum BootstrapError {
     #[error(transparent)]
-    Authority(#[from] AuthorityError),
+    Ca(#[from] CaError),
     #[error(transparent)]
     Keys(#[from] KeysError),
     #[error(transparent)]
@@ -29,7 +29,7 @@ pub enum BootstrapError {
 }
 
 /// Everything that a new realm starts with.
-pub struct Bootstrap {
+pub struct RealmBootstrap {
     /// The first command of the log.
     pub command: Command,
     /// The second command, which records the first node's certificate.
@@ -42,12 +42,12 @@ pub struct Bootstrap {
     pub keyring: Keyring,
 }
 
-impl Bootstrap {
+impl RealmBootstrap {
     /// Generates a realm for a first node with these keys. Also generates an authority, unless the operator provides
     /// one.
     pub fn prepare(
         keys: &NewKeys,
-        authority: Option<NewAuthority>,
+        authority: Option<NewCa>,
         first: NewNode,
         config: RealmConfig,
         clock: &dyn Clock,
@@ -56,15 +56,16 @@ impl Bootstrap {
         let realm = RealmId(fresh_uuid(entropy.as_ref()));
         let now = clock.now();
         let keyring = Keyring::create(Arc::clone(entropy), realm);
-        let authority = authority.map_or_else(|| NewAuthority::create(realm, now), Ok)?;
-        let signer = Authority::open(&authority.certificate, &authority.key)?;
-        let identity = PeerIdentity { realm, epoch: 1, node: FIRST_NODE, role: Role::Voter };
+        let authority = authority.map_or_else(|| NewCa::create(realm, now), Ok)?;
+        let signer = CertificateAuthority::open(&authority.certificate, &authority.key)?;
+        let identity = PeerIdentity { realm, epoch: 1, node: FIRST_NODE, role: NodeRole::Voter };
         let mut serial = [0; 16];
         entropy.fill(&mut serial);
         let csr = keys.signing_request()?;
         let valid = signer.validity(now, config.general.certificate_life);
         let NewNode { cluster_address, site_url, .. } = &first;
-        let holder = Holder { node: FIRST_NODE, role: Role::Voter, cluster_address, site_url };
+        let holder =
+            CertificateSubject { node: FIRST_NODE, role: NodeRole::Voter, cluster_address, site_url };
         let certificate = signer.sign(&csr, &identity, &holder.hosts(), serial, valid)?;
         // Verified before the realm exists, because a realm with an unusable authority would have to be created
         // again.
@@ -73,7 +74,7 @@ impl Bootstrap {
             realm,
             authority: authority.certificate.clone(),
             authority_key: keyring.seal(
-                Purpose::AuthorityKey,
+                KeyPurpose::AuthorityKey,
                 &authority_key_context(realm),
                 &authority.key,
             )?,

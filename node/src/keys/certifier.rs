@@ -3,16 +3,16 @@
 //! The names in a certificate come from the registry, and its life from the realm's configuration. A request
 //! contributes only its public key.
 
-use crate::keys::authority::{Authority, AuthorityError, host_of};
+use crate::keys::ca::{CaError, CertificateAuthority, host_of};
 use crate::keys::keyring::Keyring;
-use passquorum_containment::{Panicked, contain};
+use passquorum_containment::{PanicError, contain};
 use passquorum_domain::ports::{Clock, Entropy, Vault as _, VaultError};
-use passquorum_domain::state::instance::{Instance, Role};
-use passquorum_domain::state::{Realm, State};
+use passquorum_domain::state::instance::{Instance, NodeRole};
+use passquorum_domain::state::{Realm, RealmState};
 use passquorum_domain::types::ids::{NodeId, RealmId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_raft::{Certified, Certifier, PeerIdentity};
+use passquorum_raft::{CertificateSigner, PeerIdentity, SignedCertificate};
 use std::sync::Arc;
 
 /// Why no certificate was signed.
@@ -23,23 +23,23 @@ pub enum CertifyError {
     Vault(#[from] VaultError),
     /// The request, a name or the authority itself is not valid.
     #[error(transparent)]
-    Authority(#[from] AuthorityError),
+    Ca(#[from] CaError),
     /// A library panicked over the request, which comes from a host that is not a node yet.
     #[error(transparent)]
-    Request(#[from] Panicked),
+    Request(#[from] PanicError),
 }
 
 /// The node that a certificate is for.
-pub struct Holder<'a> {
+pub struct CertificateSubject<'a> {
     pub node: NodeId,
-    pub role: Role,
+    pub role: NodeRole,
     /// The address at which peers reach it.
     pub cluster_address: &'a str,
     /// The URL at which browsers reach it.
     pub site_url: &'a str,
 }
 
-impl Holder<'_> {
+impl CertificateSubject<'_> {
     /// The hosts in the certificate.
     #[must_use]
     pub fn hosts(&self) -> [String; 2] {
@@ -47,7 +47,7 @@ impl Holder<'_> {
     }
 }
 
-impl<'a> From<&'a Instance> for Holder<'a> {
+impl<'a> From<&'a Instance> for CertificateSubject<'a> {
     fn from(instance: &'a Instance) -> Self {
         Self {
             node: instance.id,
@@ -73,7 +73,12 @@ pub fn authority_key_context(realm: RealmId) -> Vec<u8> {
 
 impl RealmCertifier {
     /// Signs a certificate for the key of a signing request.
-    pub fn sign(&self, state: &State, holder: &Holder<'_>, csr: &str) -> Result<Certified, CertifyError> {
+    pub fn sign(
+        &self,
+        state: &RealmState,
+        holder: &CertificateSubject<'_>,
+        csr: &str,
+    ) -> Result<SignedCertificate, CertifyError> {
         let realm = state.realm().ok_or(VaultError::NoKey)?;
         let config = state.config().ok_or(VaultError::NoKey)?;
         let authority = self.authority(realm)?;
@@ -84,33 +89,33 @@ impl RealmCertifier {
         let mut serial = [0; 16];
         self.entropy.fill(&mut serial);
         let certificate = contain(|| authority.sign(csr, &identity, &holder.hosts(), serial, valid))??;
-        Ok(Certified { certificate, until: valid.until })
+        Ok(SignedCertificate { certificate, until: valid.until })
     }
 
     pub fn sign_text(&self, realm: &Realm, purpose: &str, text: &str) -> Result<Vec<u8>, CertifyError> {
         Ok(self.authority(realm)?.sign_text(purpose, text)?)
     }
 
-    /// The authority's certificate with new dates, from [`Authority::redated`].
+    /// The authority's certificate with new dates, from [`CertificateAuthority::redated`].
     fn redate(&self, realm: &Realm) -> Result<String, CertifyError> {
         let mut serial = [0; 16];
         self.entropy.fill(&mut serial);
         Ok(self.authority(realm)?.redated(realm.id, self.clock.now(), serial)?)
     }
 
-    fn authority(&self, realm: &Realm) -> Result<Authority, CertifyError> {
+    fn authority(&self, realm: &Realm) -> Result<CertificateAuthority, CertifyError> {
         let context = authority_key_context(realm.id);
-        let key = self.keyring.open(Purpose::AuthorityKey, &context, &realm.authority_key)?;
-        Ok(Authority::open(&realm.authority, &key)?)
+        let key = self.keyring.open(KeyPurpose::AuthorityKey, &context, &realm.authority_key)?;
+        Ok(CertificateAuthority::open(&realm.authority, &key)?)
     }
 }
 
-impl Certifier for RealmCertifier {
-    fn certify(&self, state: &State, node: &Instance, csr: &str) -> Result<Certified, String> {
-        self.sign(state, &Holder::from(node), csr).map_err(|error| error.to_string())
+impl CertificateSigner for RealmCertifier {
+    fn certify(&self, state: &RealmState, node: &Instance, csr: &str) -> Result<SignedCertificate, String> {
+        self.sign(state, &CertificateSubject::from(node), csr).map_err(|error| error.to_string())
     }
 
-    fn redate_authority(&self, state: &State) -> Result<String, String> {
+    fn redate_authority(&self, state: &RealmState) -> Result<String, String> {
         let realm = state.realm().ok_or(VaultError::NoKey).map_err(|error| error.to_string())?;
         self.redate(realm).map_err(|error| error.to_string())
     }

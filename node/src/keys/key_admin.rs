@@ -1,9 +1,9 @@
 //! The operators' commands for a node's certificate and the realm's keys: implements [`KeyAdmin`].
 
-use crate::keys::renewal::Renewal;
+use crate::keys::renewal::CertificateRenewer;
 use crate::keys::rotation::KeyRotation;
 use async_trait::async_trait;
-use passquorum_domain::ports::{Entropy, KeyAdmin, KeyCareError};
+use passquorum_domain::ports::{Entropy, KeyAdmin, KeyAdminError};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::Timestamp;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use std::sync::Arc;
 /// Passes each command to the component that carries it out.
 pub struct NodeKeyAdmin {
     /// Renews this node's certificate.
-    pub renewal: Arc<Renewal>,
+    pub renewal: Arc<CertificateRenewer>,
     /// Manages the realm's keys.
     pub keys: Arc<KeyRotation>,
     pub entropy: Arc<dyn Entropy>,
@@ -19,15 +19,15 @@ pub struct NodeKeyAdmin {
 
 #[async_trait]
 impl KeyAdmin for NodeKeyAdmin {
-    async fn renew_certificate(&self, actor: Actor) -> Result<Timestamp, KeyCareError> {
+    async fn renew_certificate(&self, actor: Actor) -> Result<Timestamp, KeyAdminError> {
         Ok(self.renewal.renew(self.entropy.as_ref(), actor).await?)
     }
 
-    async fn rotate(&self, actor: Actor) -> Result<u32, KeyCareError> {
+    async fn rotate(&self, actor: Actor) -> Result<u32, KeyAdminError> {
         Ok(self.keys.rotate(actor).await?)
     }
 
-    async fn retire(&self, generation: u32, actor: Actor) -> Result<(), KeyCareError> {
+    async fn retire(&self, generation: u32, actor: Actor) -> Result<(), KeyAdminError> {
         Ok(self.keys.retire(generation, actor).await?)
     }
 }

@@ -26,7 +26,7 @@ use passquorum_domain::ports::{Entropy, Vault, VaultError};
 use passquorum_domain::state::instance::KeyWrap;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{KeyedHash, NodeId, RealmId};
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use sha2::Sha256;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -34,26 +34,26 @@ use tokio::sync::Notify;
 use zeroize::Zeroizing;
 
 /// The size of the nonce. A sealed value consists of [`Sealed::header`], the nonce and the ciphertext.
-const NONCE: usize = 24;
-const HEADER: usize = 5 + NONCE;
+const NONCE_LEN: usize = 24;
+const HEADER_LEN: usize = 5 + NONCE_LEN;
 
-type Key = Zeroizing<[u8; 32]>;
+type SymmetricKey = Zeroizing<[u8; 32]>;
 
 /// The keys of a realm. They are wiped from memory when they are dropped.
 #[derive(Clone)]
-struct Ring {
+struct KeyMaterial {
     realm: RealmId,
-    hash: Key,
-    data: BTreeMap<u32, Key>,
+    hash: SymmetricKey,
+    data: BTreeMap<u32, SymmetricKey>,
     sealing: u32,
     /// The keys that were derived from `hash`. Deriving one takes longer than a keyed hash.
-    hash_keys: Arc<ArcSwap<BTreeMap<Purpose, Key>>>,
+    hash_keys: Arc<ArcSwap<BTreeMap<KeyPurpose, SymmetricKey>>>,
 }
 
 /// The realm's keys, or nothing until this node has received them.
 pub struct Keyring {
     entropy: Arc<dyn Entropy>,
-    ring: ArcSwapOption<Ring>,
+    ring: ArcSwapOption<KeyMaterial>,
     /// Notified when keys from a wrap were accepted.
     arrivals: Notify,
 }
@@ -75,7 +75,8 @@ impl Keyring {
     #[must_use]
     pub fn create(entropy: Arc<dyn Entropy>, realm: RealmId) -> Self {
         let data = BTreeMap::from([(1, draw(entropy.as_ref()))]);
-        let ring = Ring { realm, hash: draw(entropy.as_ref()), data, sealing: 1, hash_keys: Arc::default() };
+        let ring =
+            KeyMaterial { realm, hash: draw(entropy.as_ref()), data, sealing: 1, hash_keys: Arc::default() };
         Self { entropy, ring: ArcSwapOption::from_pointee(ring), arrivals: Notify::new() }
     }
 
@@ -93,7 +94,8 @@ impl Keyring {
         wrap: &KeyWrap,
         sealing: u32,
     ) -> Result<(), VaultError> {
-        let ring = Ring::parse(realm, &own.open(realm, wrap)?, sealing).ok_or(VaultError::DoesNotOpen)?;
+        let ring =
+            KeyMaterial::parse(realm, &own.open(realm, wrap)?, sealing).ok_or(VaultError::DoesNotOpen)?;
         self.ring.store(Some(Arc::new(ring)));
         self.arrivals.notify_waiters();
         Ok(())
@@ -108,7 +110,7 @@ impl Keyring {
         &self,
         holders: &[(NodeId, WrapPublicKey)],
     ) -> Result<Vec<(NodeId, KeyWrap)>, VaultError> {
-        let mut ring = Ring::clone(self.ring()?.as_ref());
+        let mut ring = KeyMaterial::clone(self.ring()?.as_ref());
         let generation = ring.newest().checked_add(1).ok_or(VaultError::NoKey)?;
         ring.data.insert(generation, draw(self.entropy.as_ref()));
         ring.wraps_for(holders, self.entropy.as_ref())
@@ -120,7 +122,7 @@ impl Keyring {
         generation: u32,
         holders: &[(NodeId, WrapPublicKey)],
     ) -> Result<Vec<(NodeId, KeyWrap)>, VaultError> {
-        let mut ring = Ring::clone(self.ring()?.as_ref());
+        let mut ring = KeyMaterial::clone(self.ring()?.as_ref());
         ring.data.remove(&generation);
         ring.wraps_for(holders, self.entropy.as_ref())
     }
@@ -142,18 +144,18 @@ impl Keyring {
         }
     }
 
-    fn ring(&self) -> Result<Arc<Ring>, VaultError> {
+    fn ring(&self) -> Result<Arc<KeyMaterial>, VaultError> {
         self.ring.load_full().ok_or(VaultError::NoKey)
     }
 }
 
-fn draw(entropy: &dyn Entropy) -> Key {
+fn draw(entropy: &dyn Entropy) -> SymmetricKey {
     let mut key = Zeroizing::new([0; 32]);
     entropy.fill(key.as_mut_slice());
     key
 }
 
-impl Ring {
+impl KeyMaterial {
     fn newest(&self) -> u32 {
         self.data.last_key_value().map_or(self.sealing, |(generation, _)| *generation)
     }
@@ -196,7 +198,7 @@ impl Ring {
     }
 
     /// Derives the key of one purpose.
-    fn subkey(&self, key: &Key, purpose: Purpose) -> Key {
+    fn subkey(&self, key: &SymmetricKey, purpose: KeyPurpose) -> SymmetricKey {
         let mut out = Zeroizing::new([0; 32]);
         let hkdf = Hkdf::<Sha256>::new(Some(self.realm.0.as_bytes()), key.as_slice());
         // HKDF-SHA-256 gives up to 8,160 bytes, so 32 bytes cannot fail.
@@ -205,7 +207,7 @@ impl Ring {
         out
     }
 
-    fn hash_key(&self, purpose: Purpose) -> Key {
+    fn hash_key(&self, purpose: KeyPurpose) -> SymmetricKey {
         if let Some(known) = self.hash_keys.load().get(&purpose) {
             return known.clone();
         }
@@ -218,50 +220,50 @@ impl Ring {
         key
     }
 
-    fn cipher(&self, generation: u32, purpose: Purpose) -> Option<XChaCha20Poly1305> {
+    fn cipher(&self, generation: u32, purpose: KeyPurpose) -> Option<XChaCha20Poly1305> {
         let key = self.data.get(&generation)?;
         Some(XChaCha20Poly1305::new(self.subkey(key, purpose).as_slice().into()))
     }
 }
 
 /// The label in the key derivation. Changing one would make all existing values unreadable.
-fn label(purpose: Purpose) -> &'static [u8] {
+fn label(purpose: KeyPurpose) -> &'static [u8] {
     match purpose {
-        Purpose::Profile => b"passquorum/1/profile",
-        Purpose::ServiceAccount => b"passquorum/1/service-account",
-        Purpose::AuthorityKey => b"passquorum/1/authority-key",
-        Purpose::Session => b"passquorum/1/session",
-        Purpose::AuditDetail => b"passquorum/1/audit-detail",
-        Purpose::Subject => b"passquorum/1/subject",
-        Purpose::Source => b"passquorum/1/source",
-        Purpose::Token => b"passquorum/1/token",
-        Purpose::Idempotency => b"passquorum/1/idempotency",
-        Purpose::Passcode => b"passquorum/1/passcode",
-        Purpose::Mail => b"passquorum/1/mail",
-        Purpose::MailAccount => b"passquorum/1/mail-account",
-        Purpose::KeptAnswer => b"passquorum/1/kept-answer",
-        Purpose::MailCode => b"passquorum/1/mail-code",
-        Purpose::Webhook => b"passquorum/1/webhook",
-        Purpose::Credential => b"passquorum/1/credential",
-        Purpose::Exchange => b"passquorum/1/exchange",
-        Purpose::ServiceSecret => b"passquorum/1/service-secret",
-        Purpose::EarlierPassword => b"passquorum/1/earlier-password",
-        Purpose::OfflineKey => b"passquorum/1/offline-key",
-        Purpose::OfflineResponse => b"passquorum/1/offline-response",
-        Purpose::History => b"passquorum/1/history",
-        Purpose::BulkUsers => b"passquorum/1/bulk-users",
+        KeyPurpose::Profile => b"passquorum/1/profile",
+        KeyPurpose::ServiceAccount => b"passquorum/1/service-account",
+        KeyPurpose::AuthorityKey => b"passquorum/1/authority-key",
+        KeyPurpose::Session => b"passquorum/1/session",
+        KeyPurpose::AuditDetail => b"passquorum/1/audit-detail",
+        KeyPurpose::Subject => b"passquorum/1/subject",
+        KeyPurpose::Source => b"passquorum/1/source",
+        KeyPurpose::Token => b"passquorum/1/token",
+        KeyPurpose::Idempotency => b"passquorum/1/idempotency",
+        KeyPurpose::Passcode => b"passquorum/1/passcode",
+        KeyPurpose::Mail => b"passquorum/1/mail",
+        KeyPurpose::MailAccount => b"passquorum/1/mail-account",
+        KeyPurpose::KeptAnswer => b"passquorum/1/kept-answer",
+        KeyPurpose::MailCode => b"passquorum/1/mail-code",
+        KeyPurpose::Webhook => b"passquorum/1/webhook",
+        KeyPurpose::Credential => b"passquorum/1/credential",
+        KeyPurpose::Exchange => b"passquorum/1/exchange",
+        KeyPurpose::ServiceSecret => b"passquorum/1/service-secret",
+        KeyPurpose::EarlierPassword => b"passquorum/1/earlier-password",
+        KeyPurpose::OfflineKey => b"passquorum/1/offline-key",
+        KeyPurpose::OfflineResponse => b"passquorum/1/offline-response",
+        KeyPurpose::History => b"passquorum/1/history",
+        KeyPurpose::BulkUsers => b"passquorum/1/bulk-users",
     }
 }
 
 /// Binds a sealed value to its header, purpose and context.
-fn associated(header: &[u8], purpose: Purpose, context: &[u8]) -> Vec<u8> {
+fn associated(header: &[u8], purpose: KeyPurpose, context: &[u8]) -> Vec<u8> {
     [header, label(purpose), b"\0", context].concat()
 }
 
 impl Vault for Keyring {
-    fn seal(&self, purpose: Purpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError> {
+    fn seal(&self, purpose: KeyPurpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError> {
         let ring = self.ring()?;
-        let mut nonce = [0; NONCE];
+        let mut nonce = [0; NONCE_LEN];
         self.entropy.fill(&mut nonce);
         let header = Sealed::header(ring.sealing);
         let aad = associated(&header, purpose, context);
@@ -275,7 +277,7 @@ impl Vault for Keyring {
 
     fn open(
         &self,
-        purpose: Purpose,
+        purpose: KeyPurpose,
         context: &[u8],
         sealed: &Sealed,
     ) -> Result<Zeroizing<Vec<u8>>, VaultError> {
@@ -283,15 +285,15 @@ impl Vault for Keyring {
         let bytes = sealed.0.as_bytes();
         let generation = sealed.generation().ok_or(VaultError::DoesNotOpen)?;
         let cipher = ring.cipher(generation, purpose).ok_or(VaultError::DoesNotOpen)?;
-        let (header, rest) = bytes.split_at_checked(HEADER - NONCE).ok_or(VaultError::DoesNotOpen)?;
-        let (nonce, ciphertext) = rest.split_at_checked(NONCE).ok_or(VaultError::DoesNotOpen)?;
+        let (header, rest) = bytes.split_at_checked(HEADER_LEN - NONCE_LEN).ok_or(VaultError::DoesNotOpen)?;
+        let (nonce, ciphertext) = rest.split_at_checked(NONCE_LEN).ok_or(VaultError::DoesNotOpen)?;
         let aad = associated(header, purpose, context);
         let payload = Payload { msg: ciphertext, aad: &aad };
         let clear = cipher.decrypt(XNonce::from_slice(nonce), payload);
         clear.map(Zeroizing::new).map_err(|_| VaultError::DoesNotOpen)
     }
 
-    fn keyed_hash(&self, purpose: Purpose, data: &[u8]) -> Result<KeyedHash, VaultError> {
+    fn keyed_hash(&self, purpose: KeyPurpose, data: &[u8]) -> Result<KeyedHash, VaultError> {
         let ring = self.ring()?;
         let subkey = ring.hash_key(purpose);
         // HMAC takes a key of any length.
@@ -314,25 +316,28 @@ mod tests {
     #[test]
     fn what_is_sealed_opens_only_for_its_purpose_and_context() {
         let ring = ring();
-        let sealed = ring.seal(Purpose::Profile, b"alice", b"clear text").unwrap();
-        assert_eq!(ring.open(Purpose::Profile, b"alice", &sealed).unwrap().as_slice(), b"clear text");
-        assert_eq!(ring.open(Purpose::Profile, b"bob", &sealed), Err(VaultError::DoesNotOpen));
-        assert_eq!(ring.open(Purpose::Session, b"alice", &sealed), Err(VaultError::DoesNotOpen));
+        let sealed = ring.seal(KeyPurpose::Profile, b"alice", b"clear text").unwrap();
+        assert_eq!(ring.open(KeyPurpose::Profile, b"alice", &sealed).unwrap().as_slice(), b"clear text");
+        assert_eq!(ring.open(KeyPurpose::Profile, b"bob", &sealed), Err(VaultError::DoesNotOpen));
+        assert_eq!(ring.open(KeyPurpose::Session, b"alice", &sealed), Err(VaultError::DoesNotOpen));
         let another_realm_key = Keyring::create(Arc::new(SystemEntropy), RealmId(uuid::Uuid::from_u128(7)));
-        assert_eq!(another_realm_key.open(Purpose::Profile, b"alice", &sealed), Err(VaultError::DoesNotOpen));
+        assert_eq!(
+            another_realm_key.open(KeyPurpose::Profile, b"alice", &sealed),
+            Err(VaultError::DoesNotOpen)
+        );
     }
 
     #[test]
     fn every_changed_or_missing_byte_is_noticed() {
         let ring = ring();
-        let sealed = ring.seal(Purpose::Session, b"", b"clear").unwrap();
+        let sealed = ring.seal(KeyPurpose::Session, b"", b"clear").unwrap();
         let bytes = sealed.0.as_bytes();
         assert!(!bytes.windows(5).any(|window| window == b"clear"));
         for at in 0..bytes.len() {
             let mut changed = bytes.to_vec();
             changed[at] ^= 1;
             for bad in [changed, bytes[..at].to_vec()] {
-                let opened = ring.open(Purpose::Session, b"", &Sealed(Blob::from(bad)));
+                let opened = ring.open(KeyPurpose::Session, b"", &Sealed(Blob::from(bad)));
                 assert_eq!(opened, Err(VaultError::DoesNotOpen), "byte {at}");
             }
         }
@@ -342,12 +347,12 @@ mod tests {
     fn equal_clear_texts_never_look_equal_and_keyed_hashes_differ_by_purpose() {
         let ring = ring();
         assert_ne!(
-            ring.seal(Purpose::Session, b"", b"x").unwrap(),
-            ring.seal(Purpose::Session, b"", b"x").unwrap()
+            ring.seal(KeyPurpose::Session, b"", b"x").unwrap(),
+            ring.seal(KeyPurpose::Session, b"", b"x").unwrap()
         );
         let hash = |purpose| ring.keyed_hash(purpose, b"x").unwrap();
-        assert_eq!(hash(Purpose::Token), hash(Purpose::Token));
-        assert_ne!(hash(Purpose::Token), hash(Purpose::Subject));
+        assert_eq!(hash(KeyPurpose::Token), hash(KeyPurpose::Token));
+        assert_ne!(hash(KeyPurpose::Token), hash(KeyPurpose::Subject));
     }
 
     #[test]
@@ -356,15 +361,15 @@ mod tests {
         let own = WrapKey::generate(&SystemEntropy);
         let other = WrapKey::generate(&SystemEntropy);
         let wrap = ring.wrap_for(&own.public()).unwrap();
-        let sealed = ring.seal(Purpose::Profile, b"", b"clear").unwrap();
+        let sealed = ring.seal(KeyPurpose::Profile, b"", b"clear").unwrap();
         let joined = Keyring::empty(Arc::new(SystemEntropy));
-        assert_eq!(joined.open(Purpose::Profile, b"", &sealed), Err(VaultError::NoKey));
+        assert_eq!(joined.open(KeyPurpose::Profile, b"", &sealed), Err(VaultError::NoKey));
         let realm = RealmId(uuid::Uuid::from_u128(7));
         assert_eq!(joined.unwrap_from(&other, realm, &wrap, 1), Err(VaultError::DoesNotOpen));
         let elsewhere = RealmId(uuid::Uuid::from_u128(8));
         assert_eq!(joined.unwrap_from(&own, elsewhere, &wrap, 1), Err(VaultError::DoesNotOpen));
         joined.unwrap_from(&own, realm, &wrap, 1).unwrap();
-        assert_eq!(joined.open(Purpose::Profile, b"", &sealed).unwrap().as_slice(), b"clear");
+        assert_eq!(joined.open(KeyPurpose::Profile, b"", &sealed).unwrap().as_slice(), b"clear");
         assert!(!format!("{joined:?} {own:?}").contains("bytes"));
     }
 
@@ -374,24 +379,24 @@ mod tests {
         let realm = RealmId(uuid::Uuid::from_u128(7));
         let own = WrapKey::generate(&SystemEntropy);
         let holders = [(NodeId(1), own.public())];
-        let old = ring.seal(Purpose::Profile, b"", b"old").unwrap();
-        let hash = ring.keyed_hash(Purpose::Subject, b"alice").unwrap();
+        let old = ring.seal(KeyPurpose::Profile, b"", b"old").unwrap();
+        let hash = ring.keyed_hash(KeyPurpose::Subject, b"alice").unwrap();
 
         let (_, wrap) = ring.wraps_with_new_key(&holders).unwrap().pop().unwrap();
         assert_eq!(wrap.generation, 2);
         ring.unwrap_from(&own, realm, &wrap, 1).unwrap();
-        assert_eq!(ring.seal(Purpose::Profile, b"", b"x").unwrap().generation(), Some(1));
+        assert_eq!(ring.seal(KeyPurpose::Profile, b"", b"x").unwrap().generation(), Some(1));
         ring.unwrap_from(&own, realm, &wrap, 2).unwrap();
-        let new = ring.seal(Purpose::Profile, b"", b"new").unwrap();
+        let new = ring.seal(KeyPurpose::Profile, b"", b"new").unwrap();
         assert_eq!(new.generation(), Some(2));
-        assert_eq!(ring.open(Purpose::Profile, b"", &old).unwrap().as_slice(), b"old");
-        assert_eq!(ring.keyed_hash(Purpose::Subject, b"alice").unwrap(), hash);
+        assert_eq!(ring.open(KeyPurpose::Profile, b"", &old).unwrap().as_slice(), b"old");
+        assert_eq!(ring.keyed_hash(KeyPurpose::Subject, b"alice").unwrap(), hash);
 
         let (_, wrap) = ring.wraps_without(1, &holders).unwrap().pop().unwrap();
         assert_eq!(wrap.generation, 2);
         assert_eq!(ring.unwrap_from(&own, realm, &wrap, 1), Err(VaultError::DoesNotOpen));
         ring.unwrap_from(&own, realm, &wrap, 2).unwrap();
-        assert_eq!(ring.open(Purpose::Profile, b"", &old), Err(VaultError::DoesNotOpen));
-        assert_eq!(ring.open(Purpose::Profile, b"", &new).unwrap().as_slice(), b"new");
+        assert_eq!(ring.open(KeyPurpose::Profile, b"", &old), Err(VaultError::DoesNotOpen));
+        assert_eq!(ring.open(KeyPurpose::Profile, b"", &new).unwrap().as_slice(), b"new");
     }
 }

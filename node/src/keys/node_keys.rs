@@ -4,9 +4,9 @@
 //! file and `wrap.key` (X25519) have mode 0600, are encrypted if the host provides a secret for that, and never leave
 //! the host. The realm's keys are not in this folder.
 
-use crate::host::key_protection::{KeyProtection, ProtectionError, Read};
+use crate::host::key_protection::{KeyFileContent, KeyProtection, ProtectionError};
 use crate::host::secret_file::{self, SecretFileError};
-use crate::keys::authority::{AuthorityError, Validity, signing_request, validity_of};
+use crate::keys::ca::{CaError, ValidityPeriod, signing_request, validity_of};
 use crate::keys::keyring::WrapKey;
 use passquorum_domain::ports::Entropy;
 use passquorum_raft::{IdentityError, PeerIdentity};
@@ -31,7 +31,7 @@ pub enum KeysError {
     #[error("{0} is damaged; join the node again")]
     Damaged(PathBuf),
     #[error(transparent)]
-    Authority(#[from] AuthorityError),
+    Ca(#[from] CaError),
 }
 
 /// A new TLS key that has no certificate yet.
@@ -46,7 +46,7 @@ pub struct NewKeys {
 pub struct TlsPair {
     /// The node's identity in the certificate.
     pub identity: PeerIdentity,
-    pub valid: Validity,
+    pub valid: ValidityPeriod,
     /// The certificate (PEM).
     pub certificate: String,
     /// The private key (PEM).
@@ -90,7 +90,7 @@ impl KeyFolder {
 
     /// Reads the file of a private key, and writes it again if it lacks the current protection.
     fn read(&self, path: &Path) -> Result<Zeroizing<Vec<u8>>, KeysError> {
-        let Read { content, is_as_wanted } = self.protection.read(path)?;
+        let KeyFileContent { content, is_as_wanted } = self.protection.read(path)?;
         if !is_as_wanted {
             self.protection.write(path, &content)?;
             tracing::info!(path = %path.display(), "encrypted a private key with the host's secret");
@@ -101,7 +101,7 @@ impl KeyFolder {
 
 impl NewTlsKey {
     pub fn generate() -> Result<Self, KeysError> {
-        Ok(Self(KeyPair::generate().map_err(AuthorityError::from)?))
+        Ok(Self(KeyPair::generate().map_err(CaError::from)?))
     }
 
     pub fn signing_request(&self) -> Result<String, KeysError> {
@@ -207,9 +207,9 @@ impl NodeKeys {
 mod tests {
     use super::*;
     use crate::host::env::SystemEntropy;
-    use crate::host::key_protection::CREDENTIAL;
-    use crate::keys::authority::{Authority, NewAuthority};
-    use passquorum_domain::state::instance::Role;
+    use crate::host::key_protection::CREDENTIAL_NAME;
+    use crate::keys::ca::{CertificateAuthority, NewCa};
+    use passquorum_domain::state::instance::NodeRole;
     use passquorum_domain::types::ids::{NodeId, RealmId};
     use passquorum_domain::types::time::{Span, Timestamp};
     use std::sync::Arc;
@@ -218,11 +218,11 @@ mod tests {
     fn keys_are_sealed_at_the_first_start_with_a_credential_and_read_with_it_only() {
         let host = tempfile::tempdir().unwrap();
         let realm = RealmId(uuid::Uuid::from_u128(1));
-        let new = NewAuthority::create(realm, Timestamp(0)).unwrap();
+        let new = NewCa::create(realm, Timestamp(0)).unwrap();
         let keys = NewKeys::generate(&SystemEntropy).unwrap();
-        let identity = PeerIdentity { realm, epoch: 1, node: NodeId(1), role: Role::Voter };
-        let valid = Validity::lasting(Timestamp(0), Span::hours(1));
-        let signer = Authority::open(&new.certificate, &new.key).unwrap();
+        let identity = PeerIdentity { realm, epoch: 1, node: NodeId(1), role: NodeRole::Voter };
+        let valid = ValidityPeriod::lasting(Timestamp(0), Span::hours(1));
+        let signer = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
         let csr = keys.signing_request().unwrap();
         let certificate = signer.sign(&csr, &identity, &[], [1; 16], valid).unwrap();
         let plain = KeyFolder {
@@ -231,7 +231,7 @@ mod tests {
         };
         let saved = keys.save(&plain, &certificate, &new.certificate).unwrap();
 
-        std::fs::write(host.path().join(CREDENTIAL), [7; 32]).unwrap();
+        std::fs::write(host.path().join(CREDENTIAL_NAME), [7; 32]).unwrap();
         let protection =
             KeyProtection::of_host(Some(host.path().as_os_str()), Arc::new(SystemEntropy)).unwrap();
         let sealed = KeyFolder { protection, ..plain.clone() };

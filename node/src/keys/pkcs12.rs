@@ -3,7 +3,7 @@
 use p12_keystore::Pkcs12Archive;
 use p12_keystore::error::Error;
 use passquorum_containment::contain;
-use passquorum_text::{Certificates, NoCertificate};
+use passquorum_text::{CertificateFile, ParseCertificateError};
 use zeroize::Zeroizing;
 
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
@@ -31,7 +31,7 @@ pub(super) struct Pkcs12 {
 impl Pkcs12 {
     /// Returns `None` for a file of another format.
     pub(super) fn open(saved: &[u8], password: &str) -> Result<Option<Self>, Pkcs12Error> {
-        if Certificates::read(saved) != Err(NoCertificate::KeyStore) {
+        if CertificateFile::read(saved) != Err(ParseCertificateError::KeyStore) {
             return Ok(None);
         }
         let archive = contain(|| Pkcs12Archive::from_pkcs12(saved, password))

@@ -20,16 +20,16 @@
 //! A certificate without the name that nodes share is also renewed at once. A leader of the previous release does not
 //! add that name, so each leader is asked only once.
 
-use crate::host::stop::Stop;
-use crate::keys::authority::{Validity, validity_of_pem};
+use crate::host::shutdown::ShutdownSignal;
+use crate::keys::ca::{ValidityPeriod, validity_of_pem};
 use crate::keys::node_keys::{KeyFolder, KeysError, NewTlsKey, TlsPair};
 use crate::keys::site_tls::{SiteTls, SiteTlsError, certified};
 use async_trait::async_trait;
-use passquorum_domain::ports::{Clock, Consensus as _, Entropy, KeyCareError, MembershipError};
+use passquorum_domain::ports::{Clock, Consensus as _, Entropy, KeyAdminError, MembershipError};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
-use passquorum_raft::{Cluster, Leadership, PeerTls, RenewedCertificate, TlsError};
+use passquorum_raft::{Cluster, Leadership, PeerTls, PeerTlsError, RenewedCertificate};
 use rustls::sign::CertifiedKey;
 use std::sync::Arc;
 use std::time::Duration;
@@ -37,9 +37,9 @@ use tokio::sync::Mutex;
 use tokio::time::{MissedTickBehavior, interval};
 
 /// How often the node checks whether a renewal is due or a file has changed.
-const ROUND: Duration = Duration::from_secs(10);
+const CHECK_INTERVAL: Duration = Duration::from_secs(10);
 /// How many rounds pass after a failed renewal before the next attempt.
-const ROUNDS_AFTER_FAILURE: u32 = 6;
+const CHECKS_BEFORE_RETRY: u32 = 6;
 
 #[async_trait]
 pub trait CertificateSource: Send + Sync {
@@ -94,13 +94,13 @@ pub enum RenewalError {
     Keys(#[from] KeysError),
     /// The certificate cannot be used between nodes.
     #[error(transparent)]
-    PeerTls(#[from] TlsError),
+    PeerTls(#[from] PeerTlsError),
     /// The certificate cannot be used for the sites.
     #[error(transparent)]
     Site(#[from] SiteTlsError),
 }
 
-impl From<RenewalError> for KeyCareError {
+impl From<RenewalError> for KeyAdminError {
     fn from(error: RenewalError) -> Self {
         match error {
             RenewalError::Realm(error) => error.into(),
@@ -110,7 +110,7 @@ impl From<RenewalError> for KeyCareError {
 }
 
 /// Everything that a renewal needs.
-pub struct Renewal {
+pub struct CertificateRenewer {
     pub folder: KeyFolder,
     /// The authority's certificate (PEM).
     pub authority: String,
@@ -129,18 +129,18 @@ pub struct Renewal {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct RenewalPlan {
     due: Timestamp,
-    valid: Validity,
+    valid: ValidityPeriod,
 }
 
 impl RenewalPlan {
     /// The certificate in use is a temporary one that the realm should replace.
     const OVERDUE: Self =
-        Self { due: Timestamp(0), valid: Validity { from: Timestamp(0), until: Timestamp(0) } };
+        Self { due: Timestamp(0), valid: ValidityPeriod { from: Timestamp(0), until: Timestamp(0) } };
 
     /// Renewal is due after two thirds of the life, minus a random part of up to a tenth of it. So nodes that were
     /// certified together do not all renew at the same time.
     #[must_use]
-    pub fn of(valid: Validity, entropy: &dyn Entropy) -> Self {
+    pub fn of(valid: ValidityPeriod, entropy: &dyn Entropy) -> Self {
         let life = valid.until.since(valid.from).0;
         let mut random = [0; 2];
         entropy.fill(&mut random);
@@ -154,10 +154,10 @@ fn can_be_another(now: Leadership, asked: Leadership) -> bool {
     now.leader.is_some() && now != asked
 }
 
-impl Renewal {
+impl CertificateRenewer {
     /// Renews whatever is due, until the signal to stop.
-    pub async fn run(self: Arc<Self>, entropy: Arc<dyn Entropy>, mut stop: Stop) {
-        let mut rounds = interval(ROUND);
+    pub async fn run(self: Arc<Self>, entropy: Arc<dyn Entropy>, mut stop: ShutdownSignal) {
+        let mut rounds = interval(CHECK_INTERVAL);
         rounds.set_missed_tick_behavior(MissedTickBehavior::Delay);
         let mut pause: u32 = 0;
         let mut signed_under = Leadership::default();
@@ -201,7 +201,7 @@ impl Renewal {
                 if let Err(error) = self.stand_in().await {
                     tracing::error!(%error, "the node's certificate has expired; if the realm does not renew it, join the node again");
                 }
-                pause = ROUNDS_AFTER_FAILURE;
+                pause = CHECKS_BEFORE_RETRY;
             }
         }
     }

@@ -6,14 +6,14 @@
 //! where this one stops. Every command is a compare-and-set, so two nodes that both believe to lead do no harm. The
 //! steps are described in `passquorum_domain::state::realm_keys`.
 
-use crate::host::stop::Stop;
+use crate::host::shutdown::ShutdownSignal;
 use crate::keys::keyring::{Keyring, WrapKey, WrapPublicKey};
 use passquorum_domain::authentication::credential::{Credential, ResealedCredential};
 use passquorum_domain::ports::{
-    Clock, Consensus, Consistency, Entropy, KeyCareError, Leadership, ProposeError, ReadError, Vault as _,
+    Clock, Consensus, Consistency, Entropy, KeyAdminError, Leadership, ProposeError, ReadError, Vault as _,
     VaultError, fresh_uuid,
 };
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command, NewWraps};
 use passquorum_domain::state::instance::KeyWrap;
@@ -21,17 +21,17 @@ use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::realm_keys::SealedValue;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, NodeId, RealmId, RequestId};
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::sleep;
 
 /// The pause between two checks, and before a failed command is tried again.
-const PAUSE: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Takes the realm's keys from this node's wrap whenever the state delivers one.
-pub struct KeyArrival {
+pub struct KeyReceiver {
     pub realm: RealmId,
     /// The key that opens the wraps.
     pub own: WrapKey,
@@ -39,9 +39,14 @@ pub struct KeyArrival {
     pub keyring: Arc<Keyring>,
 }
 
-impl KeyArrival {
+impl KeyReceiver {
     /// Follows the state until the signal to stop.
-    pub async fn run(self, keys: Arc<KeyRotation>, mut states: watch::Receiver<Arc<State>>, mut stop: Stop) {
+    pub async fn run(
+        self,
+        keys: Arc<KeyRotation>,
+        mut states: watch::Receiver<Arc<RealmState>>,
+        mut stop: ShutdownSignal,
+    ) {
         let mut seen = None;
         loop {
             let state = Arc::clone(&states.borrow_and_update());
@@ -57,7 +62,7 @@ impl KeyArrival {
                 if let Err(error) = keys.commit(Actor::Realm, action).await {
                     tracing::warn!(%error, generation, "received a new data key, but could not confirm it to the realm yet");
                 }
-                sleep(PAUSE).await;
+                sleep(POLL_INTERVAL).await;
             };
             tokio::select! {
                 biased;
@@ -70,7 +75,7 @@ impl KeyArrival {
     }
 
     /// This node's wrap, and the generation that encrypts new values.
-    fn brought(&self, state: &State, node: NodeId) -> Option<(KeyWrap, u32)> {
+    fn brought(&self, state: &RealmState, node: NodeId) -> Option<(KeyWrap, u32)> {
         Some((state.wrap(node)?.clone(), state.keys()?.sealing))
     }
 
@@ -85,7 +90,7 @@ impl KeyArrival {
     }
 
     /// The newest key that this node has but has not confirmed.
-    fn unconfirmed(&self, state: &State, node: NodeId) -> Option<u32> {
+    fn unconfirmed(&self, state: &RealmState, node: NodeId) -> Option<u32> {
         let next = state.keys()?.next.as_ref()?;
         let holds =
             state.wrap(node)?.generation == next.generation && self.keyring.newest() == Some(next.generation);
@@ -104,7 +109,7 @@ pub struct KeyRotation {
 
 /// Why a step of a rotation failed.
 #[derive(Debug, thiserror::Error)]
-pub enum StepError {
+pub enum RotationStepError {
     #[error(transparent)]
     Read(#[from] ReadError),
     #[error(transparent)]
@@ -117,15 +122,15 @@ pub enum StepError {
     TooManyKeys,
 }
 
-impl From<StepError> for KeyCareError {
-    fn from(error: StepError) -> Self {
+impl From<RotationStepError> for KeyAdminError {
+    fn from(error: RotationStepError) -> Self {
         match error {
-            StepError::Read(ReadError::NoQuorum) => ProposeError::NoQuorum.into(),
-            StepError::Read(ReadError::Busy) => ProposeError::Busy.into(),
-            StepError::Propose(error) => error.into(),
-            StepError::Rejected(error) => error.into(),
-            StepError::Vault(error) => error.into(),
-            StepError::TooManyKeys => Self::TooManyKeys,
+            RotationStepError::Read(ReadError::NoQuorum) => ProposeError::NoQuorum.into(),
+            RotationStepError::Read(ReadError::Busy) => ProposeError::Busy.into(),
+            RotationStepError::Propose(error) => error.into(),
+            RotationStepError::Rejected(error) => error.into(),
+            RotationStepError::Vault(error) => error.into(),
+            RotationStepError::TooManyKeys => Self::TooManyKeys,
         }
     }
 }
@@ -135,7 +140,7 @@ impl KeyRotation {
         self.consensus.node()
     }
 
-    async fn commit(&self, actor: Actor, action: Action) -> Result<(), StepError> {
+    async fn commit(&self, actor: Actor, action: Action) -> Result<(), RotationStepError> {
         let at = self.clock.now();
         let request = RequestId::internal(at, fresh_uuid(self.entropy.as_ref()));
         let outcome = self.consensus.propose(Command { request, at, actor, detail: None, action }).await?;
@@ -143,10 +148,10 @@ impl KeyRotation {
     }
 
     /// Generates a new data key and sends it to every remaining node that holds keys. Returns its generation.
-    pub async fn rotate(&self, actor: Actor) -> Result<u32, StepError> {
+    pub async fn rotate(&self, actor: Actor) -> Result<u32, RotationStepError> {
         let state = self.consensus.read(Consistency::Linearizable).await?;
         if state.keys().is_some_and(|keys| !keys.has_room()) {
-            return Err(StepError::TooManyKeys);
+            return Err(RotationStepError::TooManyKeys);
         }
         let wraps = self.keyring.wraps_with_new_key(&holders(&state)?)?;
         let generation = wraps.first().map(|(_, wrap)| wrap.generation).ok_or(VaultError::NoKey)?;
@@ -155,7 +160,7 @@ impl KeyRotation {
     }
 
     /// Removes an older data key from the wraps.
-    pub async fn retire(&self, generation: u32, actor: Actor) -> Result<(), StepError> {
+    pub async fn retire(&self, generation: u32, actor: Actor) -> Result<(), RotationStepError> {
         let state = self.consensus.read(Consistency::Linearizable).await?;
         let wraps = self.keyring.wraps_without(generation, &holders(&state)?)?;
         let wraps = new_wraps(&state, wraps)?;
@@ -163,13 +168,13 @@ impl KeyRotation {
     }
 
     /// Maintains the keys while this node leads, until the signal to stop.
-    pub async fn run(self: Arc<Self>, leadership: watch::Receiver<Leadership>, mut stop: Stop) {
+    pub async fn run(self: Arc<Self>, leadership: watch::Receiver<Leadership>, mut stop: ShutdownSignal) {
         let mut is_told = false;
         loop {
             tokio::select! {
                 biased;
                 () = stop.stopped() => return,
-                () = sleep(PAUSE) => {}
+                () = sleep(POLL_INTERVAL) => {}
             }
             let leads = || leadership.borrow().leader == Some(self.node());
             let held_up = leads() && is_held_up(&self.consensus.local());
@@ -198,15 +203,15 @@ impl KeyRotation {
     }
 
     /// Does the next step, if there is one. Returns whether there was. `from` is the user whose credentials come next.
-    async fn step(&self, from: &mut KeyedHash) -> Result<bool, StepError> {
-        if !self.keyring.holds_key() || next_step(&self.consensus.local(), *from) == Step::Nothing {
+    async fn step(&self, from: &mut KeyedHash) -> Result<bool, RotationStepError> {
+        if !self.keyring.holds_key() || next_step(&self.consensus.local(), *from) == RotationStep::Nothing {
             return Ok(false);
         }
         // The last committed command may not be applied on this node yet.
         let state = self.consensus.read(Consistency::Linearizable).await?;
         match next_step(&state, *from) {
-            Step::Nothing => Ok(false),
-            Step::Rotate => {
+            RotationStep::Nothing => Ok(false),
+            RotationStep::Rotate => {
                 let generation = self.rotate(Actor::Realm).await?;
                 tracing::info!(
                     generation,
@@ -214,15 +219,15 @@ impl KeyRotation {
                 );
                 Ok(true)
             }
-            Step::Reseal(value, sealing) => self.reseal(&value, sealing).await,
-            Step::ResealCredentials(stale, sealing) => {
+            RotationStep::Reseal(value, sealing) => self.reseal(&value, sealing).await,
+            RotationStep::ResealCredentials(stale, sealing) => {
                 *from = stale.last().map_or(*from, |(subject, _)| *subject);
                 self.reseal_credentials(&stale, sealing).await
             }
         }
     }
 
-    async fn reseal(&self, value: &SealedValue<'_>, sealing: u32) -> Result<bool, StepError> {
+    async fn reseal(&self, value: &SealedValue<'_>, sealing: u32) -> Result<bool, RotationStepError> {
         let new = self.seal_anew(value)?;
         if new.generation() != Some(sealing) {
             // This node is still receiving the key that encrypts new values.
@@ -230,7 +235,7 @@ impl KeyRotation {
         }
         match self.commit(Actor::Realm, Action::Reseal { old: value.sealed.clone(), new }).await {
             // Another command changed the value in the meantime.
-            Ok(()) | Err(StepError::Rejected(Rejection::NotFound)) => Ok(true),
+            Ok(()) | Err(RotationStepError::Rejected(Rejection::NotFound)) => Ok(true),
             Err(error) => Err(error),
         }
     }
@@ -239,12 +244,12 @@ impl KeyRotation {
         &self,
         stale: &[(KeyedHash, &Credential)],
         sealing: u32,
-    ) -> Result<bool, StepError> {
+    ) -> Result<bool, RotationStepError> {
         let mut resealed = Vec::new();
         for &(subject, Credential { id, content, .. }) in stale {
             let context = Credential::context(subject, *id);
             let content =
-                self.seal_anew(&SealedValue { purpose: Purpose::Credential, context, sealed: content })?;
+                self.seal_anew(&SealedValue { purpose: KeyPurpose::Credential, context, sealed: content })?;
             if content.generation() != Some(sealing) {
                 return Ok(false);
             }
@@ -261,7 +266,7 @@ impl KeyRotation {
 
 /// The next step for the keys.
 #[derive(Debug, PartialEq, Eq)]
-enum Step<'a> {
+enum RotationStep<'a> {
     Nothing,
     Rotate,
     /// A value is encrypted with an older key than the current one.
@@ -270,26 +275,30 @@ enum Step<'a> {
     ResealCredentials(Vec<(KeyedHash, &'a Credential)>, u32),
 }
 
-fn next_step(state: &State, from: KeyedHash) -> Step<'_> {
-    let Some(keys) = state.keys().filter(|keys| keys.next.is_none()) else { return Step::Nothing };
+fn next_step(state: &RealmState, from: KeyedHash) -> RotationStep<'_> {
+    let Some(keys) = state.keys().filter(|keys| keys.next.is_none()) else { return RotationStep::Nothing };
     if keys.due && keys.has_room() {
-        return Step::Rotate;
+        return RotationStep::Rotate;
     }
     let is_stale = |sealed: &Sealed| sealed.generation().is_some_and(|of| of < keys.sealing);
     if let Some(value) = state.sealed_values().find(|value| is_stale(value.sealed)) {
-        return Step::Reseal(value, keys.sealing);
+        return RotationStep::Reseal(value, keys.sealing);
     }
     let stale: Vec<_> =
-        state.stale_credentials(keys.sealing, from).take(ResealedCredential::AT_ONCE).collect();
-    if stale.is_empty() { Step::Nothing } else { Step::ResealCredentials(stale, keys.sealing) }
+        state.stale_credentials(keys.sealing, from).take(ResealedCredential::BATCH_SIZE).collect();
+    if stale.is_empty() {
+        RotationStep::Nothing
+    } else {
+        RotationStep::ResealCredentials(stale, keys.sealing)
+    }
 }
 
 /// Whether a new key is due but cannot be created before an older one is deleted.
-fn is_held_up(state: &State) -> bool {
+fn is_held_up(state: &RealmState) -> bool {
     state.keys().is_some_and(|keys| keys.due && !keys.has_room())
 }
 
-fn holders(state: &State) -> Result<Vec<(NodeId, WrapPublicKey)>, VaultError> {
+fn holders(state: &RealmState) -> Result<Vec<(NodeId, WrapPublicKey)>, VaultError> {
     let holders = state.staying_key_holders().into_iter();
     let public = |node| {
         let bytes = state.instance(node).map(|instance| &instance.wrap_key);
@@ -300,7 +309,7 @@ fn holders(state: &State) -> Result<Vec<(NodeId, WrapPublicKey)>, VaultError> {
     holders.map(public).collect()
 }
 
-fn new_wraps(state: &State, wraps: Vec<(NodeId, KeyWrap)>) -> Result<NewWraps, VaultError> {
+fn new_wraps(state: &RealmState, wraps: Vec<(NodeId, KeyWrap)>) -> Result<NewWraps, VaultError> {
     Ok(NewWraps { seen: state.keys().ok_or(VaultError::NoKey)?.newest(), wraps })
 }
 

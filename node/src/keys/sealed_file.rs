@@ -14,32 +14,34 @@
 mod chunks;
 mod recipient;
 
-pub use chunks::{Clear, Sealer};
-pub use recipient::{NotARecipient, Recipient, Secret, WeakPassphrase, generate_passphrase, key_text};
+pub use chunks::{PlaintextReader, SealedFileWriter};
+pub use recipient::{
+    ParseRecipientError, Recipient, RecipientSecret, WeakPassphraseError, generate_passphrase, key_text,
+};
 
 use crate::keys::keyring::WrapKey;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::{FeatureLevel, RealmTooOld};
+use passquorum_domain::types::feature_level::{FeatureLevel, RealmTooOldError};
 use passquorum_domain::types::ids::RealmId;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_storage::codec::{self, CodecError, Kind};
+use passquorum_storage::codec::{self, CodecError, PayloadKind};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::io::{self, Read};
 
 const MAGIC: [u8; 8] = *b"PQSEALED";
-const FORMAT: u16 = 1;
-const HEADER: Kind = Kind::new(160, 1);
-const MAX_HEADER: usize = 4096;
+const FORMAT_VERSION: u16 = 1;
+const HEADER_KIND: PayloadKind = PayloadKind::new(160, 1);
+const MAX_HEADER_BYTES: usize = 4096;
 
 /// The kind of contents.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Contents {
+pub enum SealedFileKind {
     Backup,
     Configuration,
 }
 
-impl fmt::Display for Contents {
+impl fmt::Display for SealedFileKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Backup => "a backup",
@@ -50,8 +52,8 @@ impl fmt::Display for Contents {
 
 /// The unencrypted description at the beginning of a file.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Header {
-    pub contents: Contents,
+pub struct SealedFileHeader {
+    pub contents: SealedFileKind,
     pub program: String,
     /// The realm that it belongs to.
     pub realm: RealmId,
@@ -76,7 +78,7 @@ pub enum SealedFileError {
     NotSealed,
     /// The file has another format.
     #[error(
-        "{code}: it has format {0}, and this release reads format {FORMAT}; use the release that wrote it, or a newer one",
+        "{code}: it has format {0}, and this release reads format {FORMAT_VERSION}; use the release that wrote it, or a newer one",
         code = ErrorCode::FileVersion
     )]
     Format(u16),
@@ -89,10 +91,10 @@ pub enum SealedFileError {
     LevelTooHigh(FeatureLevel),
     /// The realm is older than the first release.
     #[error(transparent)]
-    TooOld(#[from] RealmTooOld),
+    TooOld(#[from] RealmTooOldError),
     /// The file has other contents than the caller wants.
     #[error("{code}: it contains {found}, not {wanted}", code = ErrorCode::FileVersion)]
-    OtherContents { found: Contents, wanted: Contents },
+    WrongKind { found: SealedFileKind, wanted: SealedFileKind },
     #[error("{code}: its header is damaged: {0}", code = ErrorCode::FileDamaged)]
     Header(CodecError),
     #[error("{code}: its header would be {0} bytes long", code = ErrorCode::FileDamaged)]
@@ -117,19 +119,19 @@ pub enum SealedFileError {
     Unreadable(String),
     /// The contents do not match their manifest.
     #[error("{code}: {0}", code = ErrorCode::FileDamaged)]
-    Disagrees(String),
+    Inconsistent(String),
 }
 
 /// All bytes up to the end of the header.
-fn preamble(header: &Header) -> Result<Vec<u8>, CodecError> {
-    let header = codec::encode(HEADER, header)?;
+fn preamble(header: &SealedFileHeader) -> Result<Vec<u8>, CodecError> {
+    let header = codec::encode(HEADER_KIND, header)?;
     let length = u32::try_from(header.len()).unwrap_or(u32::MAX);
-    Ok([MAGIC.as_slice(), &FORMAT.to_be_bytes(), &length.to_be_bytes(), &header].concat())
+    Ok([MAGIC.as_slice(), &FORMAT_VERSION.to_be_bytes(), &length.to_be_bytes(), &header].concat())
 }
 
 /// A file whose header was read.
 pub struct SealedFile<R> {
-    header: Header,
+    header: SealedFileHeader,
     preamble: Vec<u8>,
     input: R,
 }
@@ -147,22 +149,22 @@ impl<R: Read> SealedFile<R> {
         }
         let mut format = [0; 2];
         exactly(&mut input, &mut format, SealedFileError::Truncated(0))?;
-        if format != FORMAT.to_be_bytes() {
+        if format != FORMAT_VERSION.to_be_bytes() {
             return Err(SealedFileError::Format(u16::from_be_bytes(format)));
         }
         let mut length = [0; 4];
         exactly(&mut input, &mut length, SealedFileError::Truncated(0))?;
         let size = u32::from_be_bytes(length);
-        let fits = usize::try_from(size).ok().filter(|size| *size <= MAX_HEADER);
+        let fits = usize::try_from(size).ok().filter(|size| *size <= MAX_HEADER_BYTES);
         let mut envelope = vec![0; fits.ok_or(SealedFileError::HeaderSize(size))?];
         exactly(&mut input, &mut envelope, SealedFileError::Truncated(0))?;
-        let header = codec::decode(HEADER, &envelope).map_err(SealedFileError::Header)?;
+        let header = codec::decode(HEADER_KIND, &envelope).map_err(SealedFileError::Header)?;
         let preamble = [magic.as_slice(), &format, &length, &envelope].concat();
         Ok(Self { header, preamble, input })
     }
 
     /// The unencrypted description. It is not verified before the file was opened.
-    pub fn header(&self) -> &Header {
+    pub fn header(&self) -> &SealedFileHeader {
         &self.header
     }
 
@@ -170,7 +172,7 @@ impl<R: Read> SealedFile<R> {
     ///
     /// # Errors
     /// The secret is wrong.
-    pub fn key(&self, secret: Secret) -> Result<WrapKey, SealedFileError> {
+    pub fn key(&self, secret: RecipientSecret) -> Result<WrapKey, SealedFileError> {
         self.header.recipient.key(secret)
     }
 
@@ -178,15 +180,19 @@ impl<R: Read> SealedFile<R> {
     ///
     /// # Errors
     /// The file is cut short or damaged, or has other contents than `wanted`.
-    pub fn open(mut self, key: &WrapKey, wanted: Contents) -> Result<Clear<R>, SealedFileError> {
+    pub fn open(
+        mut self,
+        key: &WrapKey,
+        wanted: SealedFileKind,
+    ) -> Result<PlaintextReader<R>, SealedFileError> {
         let found = self.header.contents;
         if found != wanted {
-            return Err(SealedFileError::OtherContents { found, wanted });
+            return Err(SealedFileError::WrongKind { found, wanted });
         }
         let mut encapped = [0; 32];
         exactly(&mut self.input, &mut encapped, SealedFileError::Truncated(0))?;
         let stream = key.open_stream(&self.preamble, &encapped).map_err(|_| SealedFileError::Damaged(0))?;
-        Ok(Clear::new(self.input, stream))
+        Ok(PlaintextReader::new(self.input, stream))
     }
 }
 

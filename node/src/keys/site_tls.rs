@@ -7,12 +7,12 @@
 use crate::config::SiteCertificate;
 use crate::host::bounded_file;
 use crate::host::secret_file::{self, SecretFileError};
-use crate::keys::authority::{Validity, validity_of};
+use crate::keys::ca::{ValidityPeriod, validity_of};
 use crate::keys::pkcs12::Pkcs12;
 use arc_swap::{ArcSwap, ArcSwapOption};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_raft::PeerIdentity;
-use passquorum_text::{Certificates, plain_pem};
+use passquorum_text::{CertificateFile, plain_pem};
 use rustls::crypto::ring;
 use rustls::server::{ClientHello, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
@@ -44,20 +44,20 @@ pub enum SiteTlsError {
 
 pub struct SiteTls {
     node: ArcSwap<CertifiedKey>,
-    site: Option<Site>,
+    site: Option<ReloadableCertificate>,
 }
 
-struct Site {
+struct ReloadableCertificate {
     files: SiteCertificate,
     used: ArcSwap<CertifiedKey>,
     /// The contents of the files when they were last read.
-    read: Mutex<Content>,
+    read: Mutex<CertificateFileContents>,
     /// A certificate from the files that is not valid now, while the one in use is.
     waiting: ArcSwapOption<CertifiedKey>,
 }
 
 #[derive(PartialEq, Eq)]
-struct Content {
+struct CertificateFileContents {
     chain: Vec<u8>,
     key: Zeroizing<Vec<u8>>,
     password: Zeroizing<Vec<u8>>,
@@ -80,9 +80,9 @@ impl SiteTls {
             ArcSwap::new(certified("the node's certificate", chain_pem.as_bytes(), key_pem.as_bytes())?);
         let site = site
             .map(|files| {
-                let content = Content::read(files)?;
+                let content = CertificateFileContents::read(files)?;
                 let used = ArcSwap::new(content.certified(files)?);
-                Ok::<_, SiteTlsError>(Site {
+                Ok::<_, SiteTlsError>(ReloadableCertificate {
                     files: files.clone(),
                     used,
                     read: Mutex::new(content),
@@ -118,7 +118,7 @@ impl SiteTls {
     /// it has changed. Unusable files leave the old certificate in use and are reported as an error only once.
     pub fn reload(&self, now: Timestamp) -> Result<bool, SiteTlsError> {
         let Some(site) = &self.site else { return Ok(false) };
-        let content = Content::read(&site.files)?;
+        let content = CertificateFileContents::read(&site.files)?;
         let mut read = site.read.lock().unwrap_or_else(PoisonError::into_inner);
         let is_new = *read != content;
         if is_new {
@@ -165,7 +165,7 @@ impl SiteTls {
 
     /// The validity of the certificate for browsers.
     #[must_use]
-    pub fn validity(&self) -> Option<Validity> {
+    pub fn validity(&self) -> Option<ValidityPeriod> {
         let used = self.site.as_ref().map_or_else(|| self.node.load_full(), |site| site.used.load_full());
         validity_of(used.cert.first()?)
     }
@@ -179,7 +179,7 @@ impl ResolvesServerCert for SiteTls {
     }
 }
 
-impl Content {
+impl CertificateFileContents {
     fn read(files: &SiteCertificate) -> Result<Self, SiteTlsError> {
         let chain = bounded_file::read(&files.certificate)
             .map_err(|source| SiteTlsError::Unreadable { path: files.certificate.clone(), source })?;
@@ -206,7 +206,7 @@ impl Content {
 /// Reads a certificate with its chain, in any order and format, and its key. The key must belong to the certificate.
 pub fn certified(what: &str, chain: &[u8], key: &[u8]) -> Result<Arc<CertifiedKey>, SiteTlsError> {
     let bad = |message: String| SiteTlsError::Certificate { what: what.to_owned(), message };
-    let read = Certificates::read(chain).map_err(|error| bad(error.to_string()))?;
+    let read = CertificateFile::read(chain).map_err(|error| bad(error.to_string()))?;
     let key = private_key(key).map_err(bad)?;
     let key = ring::default_provider().key_provider.load_private_key(key);
     let key = key.map_err(|error| bad(format!("its private key: {error}")))?;
@@ -226,35 +226,39 @@ pub fn certified(what: &str, chain: &[u8], key: &[u8]) -> Result<Arc<CertifiedKe
 
 /// Reads a private key in PEM or DER.
 fn private_key(saved: &[u8]) -> Result<PrivateKeyDer<'static>, String> {
-    const HOW: &str = "its private key is protected by a passphrase, which the node cannot enter when it starts; \
+    const ENCRYPTED_KEY_ERROR: &str = "its private key is protected by a passphrase, which the node cannot enter when it starts; \
                        save the key without one, in a file of mode 600: openssl pkey -in KEY -out site.key";
     if let Ok(key) = PrivateKeyDer::try_from(saved) {
         return Ok(key.clone_key());
     }
     let pem = Zeroizing::new(plain_pem(saved).map_err(|error| format!("its private key: {error}"))?);
     PrivateKeyDer::from_pem_slice(pem.as_bytes()).map_err(|error| {
-        if pem.contains("ENCRYPTED") { HOW.to_owned() } else { format!("its private key: {error}") }
+        if pem.contains("ENCRYPTED") {
+            ENCRYPTED_KEY_ERROR.to_owned()
+        } else {
+            format!("its private key: {error}")
+        }
     })
 }
 
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
-    use crate::keys::authority::{Authority, NewAuthority, signing_request};
-    use passquorum_domain::state::instance::Role;
+    use crate::keys::ca::{CertificateAuthority, NewCa, signing_request};
+    use passquorum_domain::state::instance::NodeRole;
     use passquorum_domain::types::ids::{NodeId, RealmId};
 
     /// A certificate that expires at this time, and its key.
     fn pair(until: Timestamp) -> (String, String) {
-        pair_valid(Validity { from: Timestamp(0), until })
+        pair_valid(ValidityPeriod { from: Timestamp(0), until })
     }
 
-    fn pair_valid(valid: Validity) -> (String, String) {
+    fn pair_valid(valid: ValidityPeriod) -> (String, String) {
         let realm = RealmId(uuid::Uuid::from_u128(1));
-        let new = NewAuthority::create(realm, Timestamp(0)).unwrap();
+        let new = NewCa::create(realm, Timestamp(0)).unwrap();
         let key = rcgen::KeyPair::generate().unwrap();
-        let identity = PeerIdentity { realm, epoch: 1, node: NodeId(1), role: Role::Voter };
-        let signer = Authority::open(&new.certificate, &new.key).unwrap();
+        let identity = PeerIdentity { realm, epoch: 1, node: NodeId(1), role: NodeRole::Voter };
+        let signer = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
         let csr = signing_request(&key).unwrap();
         (signer.sign(&csr, &identity, &[], [1; 16], valid).unwrap(), key.serialize_pem())
     }
@@ -268,9 +272,9 @@ pub(crate) mod tests {
     #[test]
     fn a_certificate_goes_first_however_its_file_was_saved() {
         let realm = RealmId(uuid::Uuid::from_u128(1));
-        let authority = NewAuthority::create(realm, Timestamp(0)).unwrap().certificate;
+        let authority = NewCa::create(realm, Timestamp(0)).unwrap().certificate;
         let (own, key) = pair(Timestamp(60_000));
-        let parts = Certificates::read(format!("{own}{authority}").as_bytes()).unwrap();
+        let parts = CertificateFile::read(format!("{own}{authority}").as_bytes()).unwrap();
         let der: Vec<u8> = parts.der.concat();
         for (form, saved) in [
             ("in order", format!("{own}{authority}").into_bytes()),
@@ -306,7 +310,10 @@ pub(crate) mod tests {
         let pfx = save("site.pfx", &std::fs::read(fixture).unwrap());
         let key_password_file = password_file.map(|content| save("password", content));
         let files = SiteCertificate { certificate: pfx.clone(), key: pfx, key_password_file };
-        let used = Content::read(&files).unwrap().certified(&files).map_err(|error| error.to_string())?;
+        let used = CertificateFileContents::read(&files)
+            .unwrap()
+            .certified(&files)
+            .map_err(|error| error.to_string())?;
         Ok(used.cert.len())
     }
 
@@ -367,7 +374,7 @@ pub(crate) mod tests {
         write(&pair(Timestamp(MINUTE)));
         assert!(matches!(tls.reload(now), Err(SiteTlsError::NotValidNow(_))));
         assert!(!tls.reload(now).unwrap());
-        write(&pair_valid(Validity { from: Timestamp(2 * MINUTE), until: Timestamp(9 * MINUTE) }));
+        write(&pair_valid(ValidityPeriod { from: Timestamp(2 * MINUTE), until: Timestamp(9 * MINUTE) }));
         assert!(matches!(tls.reload(now), Err(SiteTlsError::NotValidNow(_))));
         assert_eq!(tls.ends_at(), Some(Timestamp(2 * MINUTE)));
         assert!(tls.reload(Timestamp(2 * MINUTE)).unwrap(), "it is used once its time has come");

@@ -23,7 +23,7 @@ impl TokenSecret {
         Self(Zeroizing::new(URL_SAFE_NO_PAD.encode(bytes.as_slice())))
     }
 
-    fn parse(text: &str) -> Result<Self, NotAToken> {
+    fn parse(text: &str) -> Result<Self, ParseTokenError> {
         bytes32(text)?;
         Ok(Self(Zeroizing::new(text.to_owned())))
     }
@@ -45,7 +45,7 @@ impl fmt::Debug for TokenSecret {
 #[error(
     "this is not a join token, which looks like pq1.ID.SECRET.PIN and comes from `passquorum token create`"
 )]
-pub struct NotAToken;
+pub struct ParseTokenError;
 
 /// The parts of a join token.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -57,10 +57,10 @@ pub struct JoinTokenText {
 }
 
 impl JoinTokenText {
-    pub fn parse(text: &str) -> Result<Self, NotAToken> {
+    pub fn parse(text: &str) -> Result<Self, ParseTokenError> {
         let parts: Vec<&str> = text.trim().split('.').collect();
-        let ["pq1", id, secret, pin] = parts.as_slice() else { return Err(NotAToken) };
-        let id = JoinTokenId(uuid::Uuid::try_parse(id).map_err(|_| NotAToken)?);
+        let ["pq1", id, secret, pin] = parts.as_slice() else { return Err(ParseTokenError) };
+        let id = JoinTokenId(uuid::Uuid::try_parse(id).map_err(|_| ParseTokenError)?);
         Ok(Self { id, secret: TokenSecret::parse(secret)?, pin: bytes32(pin)? })
     }
 
@@ -78,9 +78,9 @@ pub fn reveal_api_token(id: ApiTokenId, secret: &TokenSecret) -> String {
     format!("pqa1.{}.{}", id.0.simple(), secret.0.as_str())
 }
 
-fn bytes32(text: &str) -> Result<[u8; 32], NotAToken> {
-    let bytes = Zeroizing::new(URL_SAFE_NO_PAD.decode(text).map_err(|_| NotAToken)?);
-    bytes.as_slice().try_into().map_err(|_| NotAToken)
+fn bytes32(text: &str) -> Result<[u8; 32], ParseTokenError> {
+    let bytes = Zeroizing::new(URL_SAFE_NO_PAD.decode(text).map_err(|_| ParseTokenError)?);
+    bytes.as_slice().try_into().map_err(|_| ParseTokenError)
 }
 
 #[cfg(test)]
@@ -96,7 +96,7 @@ mod tests {
         assert_eq!(JoinTokenText::parse(&format!(" {text}\n")), Ok(token.clone()));
         assert!(format!("{token:?}").contains("TokenSecret(..)"));
         for bad in ["", "pq1", "pq1.a.b.c", &text[..text.len() - 1], &text.replace("pq1", "pq2")] {
-            assert_eq!(JoinTokenText::parse(bad), Err(NotAToken), "{bad}");
+            assert_eq!(JoinTokenText::parse(bad), Err(ParseTokenError), "{bad}");
         }
     }
 }

@@ -1,40 +1,40 @@
-//! Admits nodes to the realm and creates tokens: implements [`Admission`].
+//! Admits nodes to the realm and creates tokens: implements [`NodeAdmission`].
 //!
 //! A committed command uses the token up before anything is signed. So a token admits only one node, even if two
 //! nodes present it to two voters at once. A node that never received its certificate stays registered and appears in
 //! `node list`; the operator removes it and creates a new token. The secret of a token is neither stored nor logged.
 
-use crate::keys::authority::{AuthorityError, pin_of_pem};
-use crate::keys::certifier::{CertifyError, Holder, RealmCertifier};
+use crate::keys::ca::{CaError, pin_of_pem};
+use crate::keys::certifier::{CertificateSubject, CertifyError, RealmCertifier};
 use crate::keys::keyring::{Keyring, WrapPublicKey};
 use crate::keys::token::{JoinTokenText, TokenSecret, reveal_api_token};
 use async_trait::async_trait;
 use passquorum_domain::ports::{
-    Admission, AdmissionError, Clock, Consensus, Consistency, Entropy, JoinGrant, JoinRequest,
-    MembershipError, ProposeError, ReadError, Vault, VaultError, fresh_uuid,
+    AdmissionError, Clock, Consensus, Consistency, Entropy, JoinGrant, JoinRequest, MembershipError,
+    NodeAdmission, ProposeError, ReadError, Vault, VaultError, fresh_uuid,
 };
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, AdmitNode, Command, NewNode};
-use passquorum_domain::state::instance::Role;
-use passquorum_domain::state::outcome::{Effect, Rejection};
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::outcome::{CommandEffect, Rejection};
 use passquorum_domain::state::token::{ApiScope, ApiToken, JoinToken};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId, KeyedHash, NodeId, RequestId};
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::Span;
-use passquorum_raft::Certified;
+use passquorum_raft::SignedCertificate;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
 
 /// How long to wait for keys of a rotation that the realm has already started.
-const ARRIVAL: Duration = Duration::from_secs(5);
+const KEY_WAIT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Adds an admitted node to the Raft membership. May be called on any node.
 #[async_trait]
-pub trait Learners: Send + Sync {
+pub trait LearnerMembership: Send + Sync {
     /// Adds the node as a learner, which then receives the log.
     async fn add_learner(&self, node: NodeId, cluster_address: &str) -> Result<(), MembershipError>;
 }
@@ -44,13 +44,17 @@ pub struct RealmAdmission {
     pub consensus: Arc<dyn Consensus>,
     pub keyring: Arc<Keyring>,
     pub certifier: Arc<RealmCertifier>,
-    pub learners: Arc<dyn Learners>,
+    pub learners: Arc<dyn LearnerMembership>,
     pub clock: Arc<dyn Clock>,
     pub entropy: Arc<dyn Entropy>,
 }
 
 impl RealmAdmission {
-    async fn propose(&self, actor: Actor, action: Action) -> Result<Result<Effect, Rejection>, ProposeError> {
+    async fn propose(
+        &self,
+        actor: Actor,
+        action: Action,
+    ) -> Result<Result<CommandEffect, Rejection>, ProposeError> {
         self.propose_noted(actor, action, None).await
     }
 
@@ -60,13 +64,13 @@ impl RealmAdmission {
         actor: Actor,
         action: Action,
         detail: Option<Sealed>,
-    ) -> Result<Result<Effect, Rejection>, ProposeError> {
+    ) -> Result<Result<CommandEffect, Rejection>, ProposeError> {
         let at = self.clock.now();
         let request = RequestId::internal(at, fresh_uuid(self.entropy.as_ref()));
         self.consensus.propose(Command { request, at, actor, detail, action }).await
     }
 
-    async fn state(&self) -> Result<Arc<State>, AdmissionError> {
+    async fn state(&self) -> Result<Arc<RealmState>, AdmissionError> {
         let read = self.consensus.read(Consistency::Linearizable).await;
         read.map_err(|error| match error {
             ReadError::NoQuorum => ProposeError::NoQuorum.into(),
@@ -77,8 +81,8 @@ impl RealmAdmission {
     /// Creates a join token, and the record that the realm stores of it.
     fn fresh_token(
         &self,
-        state: &State,
-        role: Role,
+        state: &RealmState,
+        role: NodeRole,
         life: Span,
     ) -> Result<(JoinTokenText, JoinToken), AdmissionError> {
         let realm = state.realm().ok_or(VaultError::NoKey)?;
@@ -88,7 +92,7 @@ impl RealmAdmission {
             JoinTokenText { id: JoinTokenId(fresh_uuid(entropy)), secret: TokenSecret::draw(entropy), pin };
         let token = JoinToken {
             id: text.id,
-            secret: self.keyring.keyed_hash(Purpose::Token, text.secret.as_bytes())?,
+            secret: self.keyring.keyed_hash(KeyPurpose::Token, text.secret.as_bytes())?,
             role,
             expires_at: self.clock.now().plus(life),
             used_by: None,
@@ -102,7 +106,7 @@ impl RealmAdmission {
         &self,
         token: JoinTokenId,
         secret: KeyedHash,
-        role: Role,
+        role: NodeRole,
         node: &NewNode,
     ) -> Result<NodeId, AdmissionError> {
         loop {
@@ -113,9 +117,9 @@ impl RealmAdmission {
                 self.propose(Actor::JoinToken(token), Action::AdmitNode(Box::new(admit))).await?,
                 generation,
             ) {
-                (Ok(Effect::Admitted(node)), _) => return Ok(node),
+                (Ok(CommandEffect::Admitted(node)), _) => return Ok(node),
                 (Err(Rejection::KeysChanged), Some(generation)) => {
-                    let moved_on = timeout(ARRIVAL, self.keyring.moved_on_from(generation)).await;
+                    let moved_on = timeout(KEY_WAIT_TIMEOUT, self.keyring.moved_on_from(generation)).await;
                     moved_on.map_err(|_| ProposeError::Busy)?;
                 }
                 (outcome, _) => {
@@ -128,7 +132,7 @@ impl RealmAdmission {
 
     fn wrap(
         &self,
-        role: Role,
+        role: NodeRole,
         node: &NewNode,
     ) -> Result<Option<passquorum_domain::state::instance::KeyWrap>, AdmissionError> {
         if !role.holds_keys() {
@@ -173,10 +177,10 @@ fn check(node: &NewNode, level: FeatureLevel) -> Result<(), AdmissionError> {
 }
 
 #[async_trait]
-impl Admission for RealmAdmission {
+impl NodeAdmission for RealmAdmission {
     async fn admit(&self, request: JoinRequest, supports: FeatureLevel) -> Result<JoinGrant, AdmissionError> {
         let token = JoinTokenText::parse(&request.token).map_err(|_| AdmissionError::TokenInvalid)?;
-        let secret = self.keyring.keyed_hash(Purpose::Token, token.secret.as_bytes())?;
+        let secret = self.keyring.keyed_hash(KeyPurpose::Token, token.secret.as_bytes())?;
         let state = self.state().await?;
         let known = state.join_token(token.id).filter(|known| known.secret.matches(&secret));
         let role = known.ok_or(AdmissionError::TokenInvalid)?.role;
@@ -190,21 +194,24 @@ impl Admission for RealmAdmission {
         self.wrap(role, &request.node)?;
         let NewNode { cluster_address, site_url, .. } = &request.node;
         let sign = |node| {
-            let signed =
-                self.certifier.sign(&state, &Holder { node, role, cluster_address, site_url }, &request.csr);
+            let signed = self.certifier.sign(
+                &state,
+                &CertificateSubject { node, role, cluster_address, site_url },
+                &request.csr,
+            );
             signed.map_err(|error| match error {
                 CertifyError::Vault(error) => error.into(),
-                CertifyError::Authority(AuthorityError::BadRequest(_)) | CertifyError::Request(_) => {
+                CertifyError::Ca(CaError::BadRequest(_)) | CertifyError::Request(_) => {
                     bad("csr", error.to_string())
                 }
-                CertifyError::Authority(_) => bad("node", error.to_string()),
+                CertifyError::Ca(_) => bad("node", error.to_string()),
             })
         };
         // A trial signature first, so that a bad request does not use the token up.
         sign(NodeId(0))?;
         let address = request.node.cluster_address.clone();
         let node = self.register(token.id, secret, role, &request.node).await?;
-        let Certified { certificate, until } = sign(node)?;
+        let SignedCertificate { certificate, until } = sign(node)?;
         let certify = Action::CertifyNode { node, until };
         // The token is used up now. An error saying that nothing was changed would make the caller try again with it.
         let certified = self.propose(Actor::JoinToken(token.id), certify).await;
@@ -220,7 +227,7 @@ impl Admission for RealmAdmission {
     async fn create_join_token(
         &self,
         actor: Actor,
-        role: Role,
+        role: NodeRole,
         life: Span,
     ) -> Result<String, AdmissionError> {
         let state = self.state().await?;
@@ -256,12 +263,12 @@ impl Admission for RealmAdmission {
         let secret = TokenSecret::draw(self.entropy.as_ref());
         let token = ApiToken {
             id,
-            secret: self.keyring.keyed_hash(Purpose::Token, secret.as_bytes())?,
+            secret: self.keyring.keyed_hash(KeyPurpose::Token, secret.as_bytes())?,
             name: name.to_owned(),
             scopes,
             expires_at: life.map(|life| self.clock.now().plus(life)),
         };
-        let detail = self.keyring.seal(Purpose::AuditDetail, &[], token.described().as_bytes())?;
+        let detail = self.keyring.seal(KeyPurpose::AuditDetail, &[], token.described().as_bytes())?;
         done(self.propose_noted(actor, Action::CreateApiToken(token), Some(detail)).await?)?;
         Ok(reveal_api_token(id, &secret))
     }

@@ -5,26 +5,28 @@
 //! are not stored: the operator names the realm at each import.
 
 use crate::config_tree::{from_text, to_text};
-use crate::keys::authority::{has_signed, signer_of, signer_of_pem};
+use crate::keys::ca::{has_signed, signer_of, signer_of_pem};
 use crate::keys::certifier::RealmCertifier;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use passquorum_domain::config::{BundledQuestion, BundledWorkflows};
 use passquorum_domain::policy::workflow::Workflow;
-use passquorum_domain::ports::{Bundle, BundleError, Bundles, Consensus, Fingerprint, Signer};
-use passquorum_domain::state::{Realm, State};
+use passquorum_domain::ports::{
+    BundleError, BundleService, BundleSigner, CaFingerprint, Consensus, SignedBundle,
+};
+use passquorum_domain::state::{Realm, RealmState};
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// The purpose of these signatures.
-const PURPOSE: &str = "workflows";
+const SIGNATURE_PURPOSE: &str = "workflows";
 /// The only format that this program reads and writes.
-const FORMAT: u32 = 1;
+const FORMAT_VERSION: u32 = 1;
 /// The start of the signature. A text within a workflow may contain this line too, so the last one counts.
-const SIGNATURE: &str = "\n[signature]";
-const HEAD: &str = "Workflows of a passquorum realm. `passquorum workflows import` shows what they would change in another realm, and accepts
+const SIGNATURE_MARKER: &str = "\n[signature]";
+const HEADER_COMMENT: &str = "Workflows of a passquorum realm. `passquorum workflows import` shows what they would change in another realm, and accepts
 only the unchanged text: the signature at the end covers every byte before it.";
 
 #[derive(Serialize, Deserialize)]
@@ -40,12 +42,12 @@ struct ContentsFile {
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct SignatureFile {
-    signature: Signature,
+    signature: BundleSignature,
 }
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Signature {
+struct BundleSignature {
     /// The signer's certificate (PEM).
     certificate: String,
     /// The signature in base64.
@@ -60,26 +62,26 @@ pub struct RealmBundles {
     pub certifier: Arc<RealmCertifier>,
 }
 
-impl Bundles for RealmBundles {
+impl BundleService for RealmBundles {
     fn write(&self, contents: &BundledWorkflows) -> Result<String, BundleError> {
         let state = self.consensus.local();
         let realm = realm_of(&state)?;
         write(contents, &realm.authority, |text| {
-            let signed = self.certifier.sign_text(realm, PURPOSE, text);
-            signed.map_err(|error| BundleError::NotSigned(error.to_string()))
+            let signed = self.certifier.sign_text(realm, SIGNATURE_PURPOSE, text);
+            signed.map_err(|error| BundleError::SigningFailed(error.to_string()))
         })
     }
 
-    fn read(&self, text: &str, trusted: Option<Fingerprint>) -> Result<Bundle, BundleError> {
+    fn read(&self, text: &str, trusted: Option<CaFingerprint>) -> Result<SignedBundle, BundleError> {
         let state = self.consensus.local();
         let own = signer_of_pem(&realm_of(&state)?.authority);
-        let own = own.map_err(|error| BundleError::NotSigned(error.to_string()))?.fingerprint;
+        let own = own.map_err(|error| BundleError::SigningFailed(error.to_string()))?.fingerprint;
         read(text, |signer| signer.fingerprint == own || Some(signer.fingerprint) == trusted)
     }
 }
 
-fn realm_of(state: &State) -> Result<&Realm, BundleError> {
-    state.realm().ok_or_else(|| BundleError::NotSigned("there is no realm yet".to_owned()))
+fn realm_of(state: &RealmState) -> Result<&Realm, BundleError> {
+    state.realm().ok_or_else(|| BundleError::SigningFailed("there is no realm yet".to_owned()))
 }
 
 fn write(
@@ -87,23 +89,27 @@ fn write(
     certificate: &str,
     sign: impl FnOnce(&str) -> Result<Vec<u8>, BundleError>,
 ) -> Result<String, BundleError> {
-    let not_written = |error: crate::config_tree::NotWritable| BundleError::NotSigned(error.to_string());
+    let not_written =
+        |error: crate::config_tree::SerializeTreeError| BundleError::SigningFailed(error.to_string());
     let BundledWorkflows { workflows, questions } = contents.clone();
-    let contents = ContentsFile { format: FORMAT, questions, workflows };
-    let contents = to_text(HEAD, &contents).map_err(not_written)? + "\n";
+    let contents = ContentsFile { format: FORMAT_VERSION, questions, workflows };
+    let contents = to_text(HEADER_COMMENT, &contents).map_err(not_written)? + "\n";
     let signature =
-        Signature { certificate: certificate.to_owned(), value: STANDARD.encode(sign(&contents)?) };
+        BundleSignature { certificate: certificate.to_owned(), value: STANDARD.encode(sign(&contents)?) };
     let signature = to_text("", &SignatureFile { signature }).map_err(not_written)?;
     Ok([contents, signature].concat())
 }
 
 /// Reads a bundle from a trusted signer.
-pub(crate) fn read(text: &str, is_trusted: impl FnOnce(&Signer) -> bool) -> Result<Bundle, BundleError> {
+pub(crate) fn read(
+    text: &str,
+    is_trusted: impl FnOnce(&BundleSigner) -> bool,
+) -> Result<SignedBundle, BundleError> {
     let (contents, signer) = signed(text)?;
     if !is_trusted(&signer) {
-        return Err(BundleError::Stranger(signer));
+        return Err(BundleError::UntrustedSigner(signer));
     }
-    Ok(Bundle { signer, contents: workflows_in(contents)? })
+    Ok(SignedBundle { signer, contents: workflows_in(contents)? })
 }
 
 /// Parses the workflows in the signed text.
@@ -111,9 +117,9 @@ pub(crate) fn workflows_in(contents: &str) -> Result<BundledWorkflows, BundleErr
     let unreadable = BundleError::Unreadable;
     let ContentsFile { format, questions, workflows } = from_text("its contents", contents)
         .map_err(|problem| unreadable(format!("{problem}; a newer release may have written it")))?;
-    if format != FORMAT {
+    if format != FORMAT_VERSION {
         return Err(unreadable(format!(
-            "format {format} is not known here; this program reads format {FORMAT}"
+            "format {format} is not known here; this program reads format {FORMAT_VERSION}"
         )));
     }
     let is_twice = |(place, one): (usize, &Workflow)| {
@@ -126,16 +132,16 @@ pub(crate) fn workflows_in(contents: &str) -> Result<BundledWorkflows, BundleErr
 }
 
 /// Verifies the signature and returns the signed text and the signer.
-fn signed(text: &str) -> Result<(&str, Signer), BundleError> {
-    let end = text.rfind(SIGNATURE).ok_or(BundleError::Unsigned)?;
+fn signed(text: &str) -> Result<(&str, BundleSigner), BundleError> {
+    let end = text.rfind(SIGNATURE_MARKER).ok_or(BundleError::Unsigned)?;
     // The line break before the heading belongs to the signed text.
     let (contents, rest) = text.split_at(end + 1);
     let SignatureFile { signature } = from_text("", rest).map_err(|_| BundleError::Unsigned)?;
     let certificate = CertificateDer::from_pem_slice(signature.certificate.as_bytes());
     let certificate = certificate.map_err(|_| BundleError::Unsigned)?;
     let value = STANDARD.decode(&signature.value).map_err(|_| BundleError::Unsigned)?;
-    if !has_signed(&certificate, PURPOSE, contents, &value) {
-        return Err(BundleError::Changed);
+    if !has_signed(&certificate, SIGNATURE_PURPOSE, contents, &value) {
+        return Err(BundleError::BadSignature);
     }
     Ok((contents, signer_of(&certificate).map_err(|_| BundleError::Unsigned)?))
 }

@@ -5,25 +5,25 @@ use axum::extract::{Path, State};
 use axum::routing::post;
 use axum::{Json, Router};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::{CheckOutcome, ControllerCheck, Directories, DirectoryError};
+use passquorum_domain::ports::{CheckOutcome, ControllerCheck, DirectoryError, DirectoryProvider};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::unproven_roles;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// The path of the route, without the connection's id.
-pub(crate) const PATH: &str = "/local/controller-check";
+pub(crate) const ROUTE_PATH: &str = "/local/controller-check";
 
 /// What the node found at one domain controller.
 #[derive(Debug, Serialize, Deserialize)]
-pub(crate) struct Tried {
+pub(crate) struct ControllerProbe {
     pub(crate) controller: String,
-    pub(crate) reply: Reply,
+    pub(crate) reply: ControllerProbeResult,
 }
 
 #[derive(Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum Reply {
+pub(crate) enum ControllerProbeResult {
     /// It is reachable and accepts the access account.
     Serves,
     Fails {
@@ -31,29 +31,30 @@ pub(crate) enum Reply {
         remedy: String,
     },
     /// Another one refused the account, or no time was left.
-    NotAsked,
+    #[serde(rename = "not-asked")]
+    Skipped,
 }
 
 /// The routes have no guard: merge them into the router of the local socket only.
-pub(crate) fn router(directories: Arc<dyn Directories>) -> Router {
+pub(crate) fn router(directories: Arc<dyn DirectoryProvider>) -> Router {
     Router::new()
-        .route(&format!("{PATH}/{{id}}"), post(check))
-        .route(&format!("{PATH}/{{id}}/roles"), post(check_roles))
+        .route(&format!("{ROUTE_PATH}/{{id}}"), post(check))
+        .route(&format!("{ROUTE_PATH}/{{id}}/roles"), post(check_roles))
         .with_state(directories)
 }
 
 async fn check(
-    State(directories): State<Arc<dyn Directories>>,
+    State(directories): State<Arc<dyn DirectoryProvider>>,
     Path(id): Path<ConnectionId>,
-) -> Json<Vec<Tried>> {
+) -> Json<Vec<ControllerProbe>> {
     Json(match directories.open(id).await {
         Ok(directory) => directory.check_each().await.into_iter().map(tried).collect(),
-        Err(error) => vec![Tried { reply: fails(&error), controller: error.dc }],
+        Err(error) => vec![ControllerProbe { reply: fails(&error), controller: error.dc }],
     })
 }
 
 async fn check_roles(
-    State(directories): State<Arc<dyn Directories>>,
+    State(directories): State<Arc<dyn DirectoryProvider>>,
     Path(id): Path<ConnectionId>,
     Json(groups): Json<Vec<DistinguishedName>>,
 ) -> Json<Vec<String>> {
@@ -63,15 +64,15 @@ async fn check_roles(
     })
 }
 
-fn tried(ControllerCheck { dc, outcome }: ControllerCheck) -> Tried {
+fn tried(ControllerCheck { dc, outcome }: ControllerCheck) -> ControllerProbe {
     let reply = match outcome {
-        CheckOutcome::Serves => Reply::Serves,
-        CheckOutcome::Fails(error) => fails(&error),
-        CheckOutcome::NotAsked => Reply::NotAsked,
+        CheckOutcome::Healthy => ControllerProbeResult::Serves,
+        CheckOutcome::Failed(error) => fails(&error),
+        CheckOutcome::Skipped => ControllerProbeResult::Skipped,
     };
-    Tried { controller: dc, reply }
+    ControllerProbe { controller: dc, reply }
 }
 
-fn fails(error: &DirectoryError) -> Reply {
-    Reply::Fails { why: error.reason.to_string(), remedy: error.reason.remedy().to_owned() }
+fn fails(error: &DirectoryError) -> ControllerProbeResult {
+    ControllerProbeResult::Fails { why: error.reason.to_string(), remedy: error.reason.remedy().to_owned() }
 }

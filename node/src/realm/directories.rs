@@ -6,22 +6,22 @@
 
 use async_trait::async_trait;
 use passquorum_ad_sync::demo::{DemoContainer, DemoDirectory};
-use passquorum_ad_sync::ldaps::controllers::Controllers;
-use passquorum_ad_sync::mirror::Containers;
+use passquorum_ad_sync::ldaps::controllers::LdapsControllers;
+use passquorum_ad_sync::mirror::ContainerProvider;
 use passquorum_ad_sync::selftest::TestedDomain;
-use passquorum_ad_sync::{Names, ProfileAttributes, container, ldaps, points};
+use passquorum_ad_sync::{DnsResolver, ProfileAttributes, connection_points, container, ldaps};
 use passquorum_domain::config::{
     DirectoryEndpoint, DomainConnection, LdapsSettings, MirrorSettings, RealmConfig,
 };
-use passquorum_domain::directory::{Address, DistinguishedName};
+use passquorum_domain::directory::{ControllerAddress, DistinguishedName};
 use passquorum_domain::ports::discovery::DiscoveredDomain;
 use passquorum_domain::ports::{
-    ConnectionPoints, Consensus, Container, ContainerError, Directories, Directory, DirectoryError,
-    DirectoryReason, PointsError, Retry, SelfTestListener, SelfTestRequest, Vault,
+    ConnectionPoints, Consensus, ContainerError, Directory, DirectoryError, DirectoryErrorKind,
+    DirectoryProvider, PointsError, RetrySafety, SelfTestListener, SelfTestRequest, StorageContainer, Vault,
 };
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::{ConnectionId, RealmId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_rules::controller::published::breaches_container;
 use secrecy::SecretString;
 use std::collections::BTreeMap;
@@ -32,30 +32,30 @@ pub struct RealmDirectories {
     consensus: Arc<dyn Consensus>,
     vault: Arc<dyn Vault>,
     demo_file: Option<PathBuf>,
-    names: Arc<Names>,
-    open: Mutex<BTreeMap<ConnectionId, Open>>,
-    container: Mutex<Option<OpenContainer>>,
+    names: Arc<DnsResolver>,
+    open: Mutex<BTreeMap<ConnectionId, CachedDirectory>>,
+    container: Mutex<Option<CachedContainer>>,
     controller_domains: Mutex<BTreeMap<ConnectionId, Arc<ControllerDomain>>>,
 }
 
-struct Open {
+struct CachedDirectory {
     connection: DomainConnection,
     directory: Arc<dyn Directory>,
 }
 
-struct OpenContainer {
+struct CachedContainer {
     connection: DomainConnection,
     mirror: MirrorSettings,
-    container: Arc<dyn Container>,
+    container: Arc<dyn StorageContainer>,
     points: Option<Arc<dyn ConnectionPoints>>,
 }
 
 /// A domain whose controllers get the password rules.
 pub struct ControllerDomain {
     opened_for: (DomainConnection, DistinguishedName),
-    pub rules: Arc<dyn Container>,
-    pub breaches: Arc<dyn Container>,
-    pub controllers: Controllers,
+    pub rules: Arc<dyn StorageContainer>,
+    pub breaches: Arc<dyn StorageContainer>,
+    pub controllers: LdapsControllers,
 }
 
 impl RealmDirectories {
@@ -65,7 +65,7 @@ impl RealmDirectories {
         consensus: Arc<dyn Consensus>,
         vault: Arc<dyn Vault>,
         demo_file: Option<PathBuf>,
-        names: Names,
+        names: DnsResolver,
     ) -> Self {
         let names = Arc::new(names);
         let (open, container, controller_domains) = Default::default();
@@ -88,7 +88,7 @@ impl RealmDirectories {
         realm: RealmId,
         connection: &DomainConnection,
         mirror: &MirrorSettings,
-    ) -> Result<Arc<dyn Container>, DirectoryError> {
+    ) -> Result<Arc<dyn StorageContainer>, DirectoryError> {
         match &connection.endpoint {
             DirectoryEndpoint::Ldaps(settings) => {
                 let password = self.bind_password(connection.id, settings)?;
@@ -110,15 +110,15 @@ impl RealmDirectories {
     ) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
         let DirectoryEndpoint::Ldaps(settings) = &connection.endpoint else { return Ok(None) };
         let password = self.bind_password(connection.id, settings)?;
-        points::open(realm, connection.id, settings, Arc::clone(&self.names), password).map(Some)
+        connection_points::open(realm, connection.id, settings, Arc::clone(&self.names), password).map(Some)
     }
 
     /// Opens the mirror container that the configuration in this state names, and passes it to the function, if there
     /// is one.
     fn with_mirror<T>(
         &self,
-        state: &State,
-        look: impl FnOnce(&OpenContainer) -> T,
+        state: &RealmState,
+        look: impl FnOnce(&CachedContainer) -> T,
     ) -> Result<Option<T>, DirectoryError> {
         let (Some(realm), Some(config)) = (state.realm(), state.config()) else { return Ok(None) };
         let mut open = self.container.lock().unwrap_or_else(PoisonError::into_inner);
@@ -127,13 +127,13 @@ impl RealmDirectories {
             return Ok(None);
         };
         let connection = config.connection(mirror.connection);
-        let connection = connection.ok_or_else(|| refused(DirectoryReason::NotFound))?;
+        let connection = connection.ok_or_else(|| refused(DirectoryErrorKind::NotFound))?;
         if let Some(present) = open.as_ref()
             && (&present.connection, &present.mirror) == (connection, mirror)
         {
             return Ok(Some(look(present)));
         }
-        let opened = OpenContainer {
+        let opened = CachedContainer {
             connection: connection.clone(),
             mirror: mirror.clone(),
             container: self.connect_container(realm.id, connection, mirror)?,
@@ -150,7 +150,7 @@ impl RealmDirectories {
         id: ConnectionId,
         rules: &DistinguishedName,
     ) -> Result<Arc<ControllerDomain>, DirectoryError> {
-        let not_found = || refused(DirectoryReason::NotFound);
+        let not_found = || refused(DirectoryErrorKind::NotFound);
         let connection = config.connection(id).ok_or_else(not_found)?;
         let DirectoryEndpoint::Ldaps(settings) = &connection.endpoint else { return Err(not_found()) };
         let opened_for = (connection.clone(), rules.clone());
@@ -167,7 +167,7 @@ impl RealmDirectories {
             opened_for,
             rules: container(rules)?,
             breaches: container(&breaches)?,
-            controllers: Controllers::open(id, settings, Arc::clone(&self.names), password.clone())?,
+            controllers: LdapsControllers::open(id, settings, Arc::clone(&self.names), password.clone())?,
         });
         open.insert(id, Arc::clone(&domain));
         Ok(domain)
@@ -183,20 +183,20 @@ impl RealmDirectories {
         settings: &LdapsSettings,
     ) -> Result<SecretString, DirectoryError> {
         let context = id.0.as_bytes();
-        let clear = self.vault.open(Purpose::ServiceAccount, context, &settings.bind_password).map_err(
+        let clear = self.vault.open(KeyPurpose::ServiceAccount, context, &settings.bind_password).map_err(
             |problem| {
                 tracing::error!(connection = %id, %problem, "cannot decrypt the access account's password");
-                refused(DirectoryReason::BindRefused)
+                refused(DirectoryErrorKind::BindRefused)
             },
         )?;
-        let password = std::str::from_utf8(&clear).map_err(|_| refused(DirectoryReason::BindRefused))?;
+        let password = std::str::from_utf8(&clear).map_err(|_| refused(DirectoryErrorKind::BindRefused))?;
         Ok(SecretString::from(password))
     }
 
     fn embedded(&self, id: ConnectionId) -> Result<DemoDirectory, DirectoryError> {
         let file = self.demo_file.as_ref().ok_or_else(|| {
             tracing::error!("the realm uses the embedded directory, but demo.directory is not set");
-            refused(DirectoryReason::Unreachable)
+            refused(DirectoryErrorKind::Unreachable)
         })?;
         Ok(DemoDirectory::open(file, id))
     }
@@ -206,40 +206,43 @@ impl RealmDirectories {
 pub struct NoDirectories;
 
 #[async_trait]
-impl Directories for NoDirectories {
+impl DirectoryProvider for NoDirectories {
     async fn open(&self, _: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
-        Err(refused(DirectoryReason::Unreachable))
+        Err(refused(DirectoryErrorKind::Unreachable))
     }
 
     async fn try_out(&self, _: &DomainConnection) -> Result<(), DirectoryError> {
-        Err(refused(DirectoryReason::Unreachable))
+        Err(refused(DirectoryErrorKind::Unreachable))
     }
 }
 
-fn refused(reason: DirectoryReason) -> DirectoryError {
+fn refused(reason: DirectoryErrorKind) -> DirectoryError {
     DirectoryError {
         dc: "the domain connection".to_owned(),
         operation: "open",
         reason,
         ad_code: None,
-        retry: Retry::Pointless,
+        retry: RetrySafety::Pointless,
     }
 }
 
 #[async_trait]
-impl Directories for RealmDirectories {
+impl DirectoryProvider for RealmDirectories {
     async fn open(&self, id: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
         let state = self.consensus.local();
         let known = |id| state.config().and_then(|config| config.connection(id));
         let mut open = self.open.lock().unwrap_or_else(PoisonError::into_inner);
         // An open directory keeps checking its domain controllers, so those no longer configured are closed.
         open.retain(|id, _| known(*id).is_some());
-        let connection = known(id).ok_or_else(|| refused(DirectoryReason::NotFound))?;
+        let connection = known(id).ok_or_else(|| refused(DirectoryErrorKind::NotFound))?;
         if let Some(present) = open.get(&id).filter(|present| present.connection == *connection) {
             return Ok(Arc::clone(&present.directory));
         }
         let directory = self.connect(connection)?;
-        open.insert(id, Open { connection: connection.clone(), directory: Arc::clone(&directory) });
+        open.insert(
+            id,
+            CachedDirectory { connection: connection.clone(), directory: Arc::clone(&directory) },
+        );
         Ok(directory)
     }
 
@@ -247,14 +250,14 @@ impl Directories for RealmDirectories {
         self.connect(connection)?.check().await
     }
 
-    async fn discover(&self, name: &Address) -> Result<DiscoveredDomain, DirectoryError> {
+    async fn discover(&self, name: &ControllerAddress) -> Result<DiscoveredDomain, DirectoryError> {
         passquorum_ad_sync::discovery::discover(&self.names, name).await
     }
 
     async fn points(&self, id: ConnectionId) -> Result<Option<Arc<dyn ConnectionPoints>>, DirectoryError> {
         let state = self.consensus.local();
         let (Some(realm), Some(config)) = (state.realm(), state.config()) else { return Ok(None) };
-        let connection = config.connection(id).ok_or_else(|| refused(DirectoryReason::NotFound))?;
+        let connection = config.connection(id).ok_or_else(|| refused(DirectoryErrorKind::NotFound))?;
         if config.windows_domains().all(|domain| domain.id != id) {
             return Ok(None);
         }
@@ -268,7 +271,7 @@ impl Directories for RealmDirectories {
         listener: &mut dyn SelfTestListener,
     ) -> Result<(), DirectoryError> {
         let state = self.consensus.local();
-        let not_found = || refused(DirectoryReason::NotFound);
+        let not_found = || refused(DirectoryErrorKind::NotFound);
         let connection = state.config().and_then(|config| config.connection(id)).ok_or_else(not_found)?;
         let DirectoryEndpoint::Ldaps(settings) = &connection.endpoint else { return Err(not_found()) };
         let domain = TestedDomain {
@@ -281,17 +284,17 @@ impl Directories for RealmDirectories {
         domain.test(request, listener).await
     }
 
-    async fn mirrored(&self) -> Result<Option<Arc<dyn Container>>, ContainerError> {
+    async fn mirrored(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
         self.container(&self.consensus.local())
     }
 }
 
-impl Containers for RealmDirectories {
-    fn container(&self, state: &State) -> Result<Option<Arc<dyn Container>>, ContainerError> {
+impl ContainerProvider for RealmDirectories {
+    fn container(&self, state: &RealmState) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
         Ok(self.with_mirror(state, |open| Arc::clone(&open.container))?)
     }
 
-    fn points(&self, state: &State) -> Result<Option<Arc<dyn ConnectionPoints>>, PointsError> {
+    fn points(&self, state: &RealmState) -> Result<Option<Arc<dyn ConnectionPoints>>, PointsError> {
         Ok(self.with_mirror(state, |open| open.points.clone())?.flatten())
     }
 }
@@ -301,7 +304,7 @@ mod tests {
     use super::*;
     use crate::host::env::{SystemClock, SystemEntropy};
     use crate::host::fake_consensus::FakeConsensus;
-    use crate::keys::bootstrap::Bootstrap;
+    use crate::keys::bootstrap::RealmBootstrap;
     use crate::keys::node_keys::NewKeys;
     use passquorum_ad_sync::demo;
     use passquorum_domain::config::ConfigChange;
@@ -333,7 +336,7 @@ mod tests {
         };
         let mut config = RealmConfig::empty();
         config.connections.push(connection("comment"));
-        let bootstrap = Bootstrap::prepare(&keys, None, first, config, &SystemClock, &entropy).unwrap();
+        let bootstrap = RealmBootstrap::prepare(&keys, None, first, config, &SystemClock, &entropy).unwrap();
         let cluster = Arc::new(FakeConsensus::default());
         cluster.propose(bootstrap.command).await.unwrap().unwrap();
         (cluster, Arc::new(bootstrap.keyring))
@@ -355,10 +358,10 @@ mod tests {
     async fn a_directory_stays_open_until_its_connection_changes() {
         let folder = tempfile::tempdir().unwrap();
         let file = folder.path().join("directory.json");
-        demo::seed(&file, &demo::Seed::demo()).unwrap();
+        demo::seed(&file, &demo::DemoSeed::demo()).unwrap();
         let (cluster, vault) = realm().await;
         let directories =
-            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), Names::of_host());
+            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), DnsResolver::of_host());
         let first = directories.open(CONNECTION).await.unwrap();
         assert!(Arc::ptr_eq(&first, &directories.open(CONNECTION).await.unwrap()));
         change(&cluster, ConfigChange::PutConnection(Box::new(connection("info")))).await;
@@ -371,7 +374,7 @@ mod tests {
         let (cluster, vault) = realm().await;
         let file = folder.path().join("directory.json");
         let directories =
-            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), Names::of_host());
+            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), DnsResolver::of_host());
         let container = || directories.container(&cluster.local()).unwrap();
         assert!(container().is_none());
         let mut general = cluster.local().config().unwrap().general.clone();
@@ -392,7 +395,7 @@ mod tests {
         let (cluster, vault) = realm().await;
         let file = folder.path().join("directory.json");
         let directories =
-            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), Names::of_host());
+            RealmDirectories::new(Arc::clone(&cluster) as _, vault, Some(file), DnsResolver::of_host());
         let mut general = cluster.local().config().unwrap().general.clone();
         let container = DistinguishedName::parse("CN=one,DC=x").unwrap();
         general.mirror = Some(MirrorSettings { connection: CONNECTION, container });
@@ -407,7 +410,7 @@ mod tests {
         change(&cluster, ConfigChange::RemoveConnection(CONNECTION)).await;
         assert_eq!(
             directories.open(CONNECTION).await.map(drop).unwrap_err().reason,
-            DirectoryReason::NotFound
+            DirectoryErrorKind::NotFound
         );
         assert!(directory.upgrade().is_none());
     }
@@ -415,12 +418,13 @@ mod tests {
     #[tokio::test]
     async fn an_unknown_connection_and_a_host_without_the_embedded_directory_are_told_apart() {
         let (cluster, vault) = realm().await;
-        let directories = RealmDirectories::new(cluster, vault, None, Names::of_host());
+        let directories = RealmDirectories::new(cluster, vault, None, DnsResolver::of_host());
         let unknown = ConnectionId(uuid::Uuid::from_u128(2));
-        for (id, reason) in [(unknown, DirectoryReason::NotFound), (CONNECTION, DirectoryReason::Unreachable)]
+        for (id, reason) in
+            [(unknown, DirectoryErrorKind::NotFound), (CONNECTION, DirectoryErrorKind::Unreachable)]
         {
             let error = directories.open(id).await.map(drop).unwrap_err();
-            assert_eq!((error.reason, error.retry), (reason, Retry::Pointless));
+            assert_eq!((error.reason, error.retry), (reason, RetrySafety::Pointless));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Code that `restore` and `recover` share: the number of a new epoch, and the authority that certifies its first
 //! node.
 
-use crate::host::env::Env;
+use crate::host::env::NodeEnv;
 use crate::keys::certifier::RealmCertifier;
 use crate::keys::keyring::Keyring;
 use passquorum_domain::types::time::Timestamp;
@@ -14,7 +14,7 @@ pub(crate) fn number(before: u32, now: Timestamp) -> u32 {
 }
 
 /// The authority of a realm that is not running.
-pub(crate) fn certifier(keyring: Arc<Keyring>, env: &Env) -> RealmCertifier {
+pub(crate) fn certifier(keyring: Arc<Keyring>, env: &NodeEnv) -> RealmCertifier {
     RealmCertifier { keyring, clock: Arc::clone(&env.clock), entropy: Arc::clone(&env.entropy) }
 }
 

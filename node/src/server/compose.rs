@@ -1,10 +1,10 @@
 //! Connects all parts of a node, in this order: storage → cluster → key ring → admission and directories → sites, API
-//! and health → listeners and the leader's duties. What a node serves depends on its role: see `Parts::inner` and
-//! `Parts::perimeter`.
+//! and health → listeners and the leader's duties. What a node serves depends on its role: see `NodeComponents::inner` and
+//! `NodeComponents::perimeter`.
 
-mod duties;
+mod components;
+mod leader_tasks;
 mod member;
-mod parts;
 
 pub use member::start_cluster;
 
@@ -12,33 +12,33 @@ use crate::background::extensions::NodeExtensions;
 use crate::breaches::BreachFile;
 use crate::config::NodeConfig;
 use crate::host::data_dir::DataDir;
-use crate::host::env::Env;
-use crate::host::pid_file::{ClaimError, PidFile};
-use crate::host::stop::{self, Stopper};
+use crate::host::env::NodeEnv;
+use crate::host::pid_file::{PidFile, PidFileError};
+use crate::host::shutdown::{self, ShutdownTrigger};
 use crate::http::connection_limiter::ConnectionLimiter;
 use crate::http::listener::PortProtocol;
 use crate::http::{admin_socket, listener};
 use crate::keys::certifier::RealmCertifier;
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::{KeyFolder, KeysError, NodeKeys};
-use crate::keys::renewal::{Renewal, RenewalPlan};
-use crate::keys::rotation::{KeyArrival, KeyRotation};
+use crate::keys::renewal::{CertificateRenewer, RenewalPlan};
+use crate::keys::rotation::{KeyReceiver, KeyRotation};
 use crate::keys::site_tls::{SiteTls, SiteTlsError};
-use crate::realm::admission::Learners;
+use crate::realm::admission::LearnerMembership;
 use crate::server::local_storage;
-use crate::server::systemd::{self, Manager, ProgressProbe};
-use crate::telemetry::health::Health;
+use crate::server::systemd::{self, ProgressProbe, SystemdNotifier};
+use crate::telemetry::health::HealthChecker;
+use crate::telemetry::instrumented::InstrumentedConsensus;
 use crate::telemetry::log::LogControl;
 use crate::telemetry::metrics::Metrics;
-use crate::telemetry::observed::ObservedConsensus;
 use crate::telemetry::{audit_log, request_count};
 use async_trait::async_trait;
-use parts::{Parts, Served};
+use components::{NodeComponents, NodeRouters};
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::ports::{BreachList, Consensus, MembershipError, NoBreachList};
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::feature_level::RealmTooOld;
+use passquorum_domain::types::feature_level::RealmTooOldError;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::storage_engine::StorageEngine;
 use passquorum_raft::{Cluster, PeerTls, coded, storage_code};
@@ -54,18 +54,18 @@ use tokio::task::JoinSet;
 #[derive(Debug, thiserror::Error)]
 pub enum StartError {
     #[error(transparent)]
-    Claim(#[from] ClaimError),
+    Claim(#[from] PidFileError),
     #[error(transparent)]
     Keys(#[from] KeysError),
     #[error("{}", coded(.0))]
     Storage(#[from] StoreError),
     #[error(transparent)]
-    PeerTls(#[from] passquorum_raft::TlsError),
+    PeerTls(#[from] passquorum_raft::PeerTlsError),
     #[error(transparent)]
-    Cluster(#[from] passquorum_raft::StartError),
+    Cluster(#[from] passquorum_raft::ClusterStartError),
     /// The realm is older than the first release.
     #[error(transparent)]
-    TooOld(#[from] RealmTooOld),
+    TooOld(#[from] RealmTooOldError),
     #[error(transparent)]
     Listen(#[from] listener::ListenError),
     #[error(transparent)]
@@ -81,7 +81,7 @@ impl StartError {
     #[must_use]
     pub fn is_temporary(&self) -> bool {
         match self {
-            Self::Storage(error) | Self::Cluster(passquorum_raft::StartError::Storage(error)) => {
+            Self::Storage(error) | Self::Cluster(passquorum_raft::ClusterStartError::Storage(error)) => {
                 storage_code(error) == Some(ErrorCode::DiskFailed)
             }
             _ => false,
@@ -92,8 +92,8 @@ impl StartError {
 pub struct Node {
     pub(crate) data: DataDir,
     pub(crate) cluster: Arc<Cluster>,
-    pub(crate) health: Arc<Health>,
-    pub(crate) stopper: Stopper,
+    pub(crate) health: Arc<HealthChecker>,
+    pub(crate) stopper: ShutdownTrigger,
     pub(crate) drain: Duration,
     pub(crate) engine: Option<StorageEngine>,
     pub(crate) extensions: Arc<NodeExtensions>,
@@ -107,7 +107,7 @@ impl Node {
     ///
     /// # Errors
     /// Returns [`StartError`]. Nothing keeps running then.
-    pub async fn start(config: NodeConfig, env: Env) -> Result<Self, StartError> {
+    pub async fn start(config: NodeConfig, env: NodeEnv) -> Result<Self, StartError> {
         let claim = PidFile::claim(&config.data.pid())?;
         let locales = config
             .site_locales
@@ -130,8 +130,10 @@ impl Node {
         let cluster = start_cluster(&config, Arc::clone(&peer_tls), &env).await?;
         listener::warn_of_loopback(&config).await;
         let metrics = Arc::new(Metrics::default());
-        let consensus: Arc<dyn Consensus> =
-            Arc::new(ObservedConsensus { inner: Arc::clone(&cluster) as _, metrics: Arc::clone(&metrics) });
+        let consensus: Arc<dyn Consensus> = Arc::new(InstrumentedConsensus {
+            inner: Arc::clone(&cluster) as _,
+            metrics: Arc::clone(&metrics),
+        });
         let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));
         let certifier = Arc::new(RealmCertifier {
             keyring: Arc::clone(&keyring),
@@ -139,7 +141,7 @@ impl Node {
             entropy: Arc::clone(&env.entropy),
         });
         cluster.certify_with(Arc::clone(&certifier) as _);
-        let renewal = Arc::new(Renewal {
+        let renewal = Arc::new(CertificateRenewer {
             folder: key_folder,
             authority: keys.authority,
             source: Arc::clone(&cluster) as _,
@@ -156,7 +158,7 @@ impl Node {
         });
         let (told, mirrored) = watch::channel(MirrorStatus::Waiting);
         let (told_points, published) = watch::channel(MirrorStatus::Waiting);
-        let health = Health::new(
+        let health = HealthChecker::new(
             Arc::clone(&cluster) as _,
             Arc::clone(&keyring),
             identity.role,
@@ -166,7 +168,7 @@ impl Node {
         );
         let breaches = breach_list(&config);
         let extensions = Arc::new(NodeExtensions::of_this_program(config.commands.clone()));
-        let parts = Parts {
+        let parts = NodeComponents {
             config: &config,
             cluster: &cluster,
             consensus: &consensus,
@@ -181,21 +183,21 @@ impl Node {
             extensions: &extensions,
         };
         let (served, duties) = match identity.role {
-            Role::DmzLearner => (parts.perimeter(Arc::new(health.behind(cluster.lenders()))), None),
-            Role::Voter | Role::SiteLearner => {
+            NodeRole::DmzLearner => (parts.perimeter(Arc::new(health.behind(cluster.lenders()))), None),
+            NodeRole::Voter | NodeRole::SiteLearner => {
                 let (served, duties) =
                     parts.inner(Arc::new(health.telling(Arc::clone(&breaches))), [told, told_points]);
                 (served, Some(duties))
             }
         };
-        let Served { health, public, local } = served;
+        let NodeRouters { health, public, local } = served;
         let trusted = config.trusted_proxies.clone();
         let limiter = ConnectionLimiter::new(config.site_connections, trusted, cluster.refusals());
         let count = |router| request_count::wrap(router, Arc::clone(&metrics), cluster.refusals());
         let public = under_prefix(count(public), &config.site_url);
         let local = count(local);
 
-        let (stopper, stop) = stop::channel();
+        let (stopper, stop) = shutdown::channel();
         let mut tasks = JoinSet::new();
         if let Some(plain) = plain_listener {
             let served =
@@ -216,7 +218,7 @@ impl Node {
         }
         if let Some(duties) = duties {
             duties.begin(&mut tasks, &stop);
-            let arrival = KeyArrival { realm: identity.realm, own: keys.wrap, keyring };
+            let arrival = KeyReceiver { realm: identity.realm, own: keys.wrap, keyring };
             let arrival = arrival.run(Arc::clone(&key_admin), cluster.states(), stop.clone());
             tasks.spawn(named("the key ring", arrival));
             let rotation = key_admin.run(cluster.leadership(), stop.clone());
@@ -253,7 +255,7 @@ impl Node {
     /// # Errors
     /// systemd's socket cannot be reached.
     pub fn tell_systemd(&mut self) -> io::Result<()> {
-        let Some(manager) = Manager::of_this_process()? else { return Ok(()) };
+        let Some(manager) = SystemdNotifier::of_this_process()? else { return Ok(()) };
         let health = Arc::clone(&self.health);
         let probe = ProgressProbe::of(Arc::clone(&self.cluster));
         let told = systemd::keep_notified(manager, health, probe, self.stopper.listen());
@@ -293,7 +295,7 @@ async fn named(name: &'static str, task: impl Future<Output = ()>) -> &'static s
 }
 
 /// Runs a leader's duty until the signal to stop, which cancels it.
-async fn until_stop(duty: impl Future<Output = ()>, mut stop: stop::Stop) {
+async fn until_stop(duty: impl Future<Output = ()>, mut stop: shutdown::ShutdownSignal) {
     tokio::select! {
         biased;
         () = stop.stopped() => {}
@@ -302,7 +304,7 @@ async fn until_stop(duty: impl Future<Output = ()>, mut stop: stop::Stop) {
 }
 
 /// Maintains the metrics until the signal to stop.
-async fn keep_metrics(metrics: Arc<Metrics>, mut stop: stop::Stop) {
+async fn keep_metrics(metrics: Arc<Metrics>, mut stop: shutdown::ShutdownSignal) {
     tokio::select! {
         () = stop.stopped() => {}
         () = metrics.tidy() => {}
@@ -310,7 +312,7 @@ async fn keep_metrics(metrics: Arc<Metrics>, mut stop: stop::Stop) {
 }
 
 #[async_trait]
-impl Learners for Cluster {
+impl LearnerMembership for Cluster {
     async fn add_learner(&self, node: NodeId, cluster_address: &str) -> Result<(), MembershipError> {
         Self::add_learner(self, node, cluster_address).await
     }

@@ -11,7 +11,7 @@
 
 use crate::host::data_dir::DataDir;
 use crate::host::secret_file::{self, SecretFileError};
-use passquorum_raft::Evidence;
+use passquorum_raft::DivergenceEvidence;
 use std::fs::DirBuilder;
 use std::os::unix::fs::DirBuilderExt;
 use std::path::PathBuf;
@@ -20,7 +20,7 @@ use std::path::PathBuf;
 ///
 /// # Errors
 /// The file system refuses.
-pub(crate) fn keep(data: &DataDir, evidence: &Evidence) -> Result<PathBuf, SecretFileError> {
+pub(crate) fn keep(data: &DataDir, evidence: &DivergenceEvidence) -> Result<PathBuf, SecretFileError> {
     let folder = data.evidence().join(format!("diverged-{}", evidence.report.index));
     DirBuilder::new().recursive(true).mode(0o700).create(&folder).map_err(SecretFileError::io(&folder))?;
     let report = serde_json::to_vec_pretty(&evidence.report)

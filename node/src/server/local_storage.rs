@@ -1,7 +1,7 @@
 //! Writes `Local.storage`, the status file of the replaced product, for scripts that read it. It contains the name of
 //! the instance and whether that is the Primary. passquorum never reads the file, so editing it changes nothing.
 
-use crate::host::stop::Stop;
+use crate::host::shutdown::ShutdownSignal;
 use passquorum_domain::ports::{ClusterStatus, Consensus};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
@@ -9,10 +9,15 @@ use std::sync::Arc;
 use std::time::Duration;
 use std::{fs, io};
 
-const LOOK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Keeps the file current until the signal to stop. Then it says that the instance is not the Primary.
-pub(crate) async fn keep(path: PathBuf, name: String, consensus: Arc<dyn Consensus>, mut stop: Stop) {
+pub(crate) async fn keep(
+    path: PathBuf,
+    name: String,
+    consensus: Arc<dyn Consensus>,
+    mut stop: ShutdownSignal,
+) {
     let mut written = None;
     loop {
         let primary = !stop.is_stopped() && is_primary(&consensus.status());
@@ -28,7 +33,7 @@ pub(crate) async fn keep(path: PathBuf, name: String, consensus: Arc<dyn Consens
             return;
         }
         tokio::select! {
-            () = tokio::time::sleep(LOOK) => {}
+            () = tokio::time::sleep(POLL_INTERVAL) => {}
             () = stop.stopped() => {}
         }
     }
@@ -77,13 +82,13 @@ fn write(path: &Path, text: &str) -> io::Result<()> {
 mod tests {
     use super::*;
     use crate::host::fake_consensus::FakeConsensus;
-    use crate::host::stop;
+    use crate::host::shutdown;
 
     #[tokio::test]
     async fn the_file_says_who_is_the_primary_and_at_the_end_that_this_is_not() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("Local.storage");
-        let (stopper, stop) = stop::channel();
+        let (stopper, stop) = shutdown::channel();
         let kept = tokio::spawn(keep(path.clone(), "n<1>".into(), Arc::new(FakeConsensus::default()), stop));
         let says = |role: &str| {
             let line = format!("<setting name=\"role\" value=\"{role}\" />");

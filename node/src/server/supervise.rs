@@ -6,12 +6,12 @@
 
 use crate::server::compose::Node;
 use crate::server::evidence;
-use passquorum_domain::ports::{Consensus as _, Membership as _};
+use passquorum_domain::ports::{Consensus as _, MembershipAdmin as _};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::ticket::{Ticket, TicketState};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::storage_engine::{JournalTooEarly, StorageEngine};
-use passquorum_raft::{Cluster, Phase};
+use passquorum_domain::types::storage_engine::{JournalUnsupportedError, StorageEngine};
+use passquorum_raft::{Cluster, MemberPhase};
 use std::io;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -19,15 +19,15 @@ use tokio::signal::unix::{SignalKind, signal};
 use tokio::time::timeout;
 
 /// The time limit for transferring leadership.
-const HAND_OVER: Duration = Duration::from_secs(5);
+const LEADER_TRANSFER_TIMEOUT: Duration = Duration::from_secs(5);
 /// The time limit for open requests.
-const FAREWELL: Duration = Duration::from_secs(10);
+const OPEN_REQUESTS_TIMEOUT: Duration = Duration::from_secs(10);
 /// The time limit for work that continues after its browser has disconnected.
-const OUTCOMES: Duration = Duration::from_secs(5);
+const DETACHED_WORK_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Why the node stopped without a signal.
 #[derive(Debug, thiserror::Error)]
-pub enum Failed {
+pub enum FatalNodeError {
     /// A part of the node ended.
     #[error("{0} ended unexpectedly; the log says why")]
     Task(String),
@@ -54,7 +54,7 @@ pub enum Failed {
     )]
     ProgramTooOld,
     #[error(transparent)]
-    Engine(#[from] JournalTooEarly),
+    Engine(#[from] JournalUnsupportedError),
     /// The disk refused an operation, or its data is damaged.
     #[error("{code}: {} ({why}) {}", code.meaning(), code.remedy())]
     Storage {
@@ -66,12 +66,12 @@ pub enum Failed {
 
 /// openraft passes on only the text of a storage error. The text of damaged data begins with the word that is
 /// searched here.
-fn storage_failed(why: String) -> Failed {
+fn storage_failed(why: String) -> FatalNodeError {
     let code = if why.contains("corrupt ") { ErrorCode::Corrupt } else { ErrorCode::DiskFailed };
-    Failed::Storage { code, why }
+    FatalNodeError::Storage { code, why }
 }
 
-impl Failed {
+impl FatalNodeError {
     #[must_use]
     pub fn is_temporary(&self) -> bool {
         matches!(self, Self::Storage { code: ErrorCode::DiskFailed, .. })
@@ -80,7 +80,7 @@ impl Failed {
 
 /// Returns if the realm's feature level does not allow the chosen engine. A new node replays the realm's earlier levels, so the level
 /// counts only once the node has applied its own admission, and while it has not moved its log.
-async fn refused_engine(cluster: &Cluster, chosen: Option<StorageEngine>) -> JournalTooEarly {
+async fn refused_engine(cluster: &Cluster, chosen: Option<StorageEngine>) -> JournalUnsupportedError {
     let mut states = cluster.states();
     let node = cluster.node();
     let level = states.wait_for(|state| state.instance(node).is_some()).await.map(|state| state.level());
@@ -109,7 +109,10 @@ impl Node {
     ///
     /// # Errors
     /// Returns the first failure.
-    pub async fn run_until(mut self, signal: impl Future<Output = &'static str>) -> Result<(), Failed> {
+    pub async fn run_until(
+        mut self,
+        signal: impl Future<Output = &'static str>,
+    ) -> Result<(), FatalNodeError> {
         let mut phase = self.cluster.phase();
         let failed = tokio::select! {
             name = signal => {
@@ -117,16 +120,16 @@ impl Node {
                 None
             }
             refused = refused_engine(&self.cluster, self.engine) => Some(refused.into()),
-            ended = self.tasks.join_next() => Some(Failed::Task(match ended {
+            ended = self.tasks.join_next() => Some(FatalNodeError::Task(match ended {
                 Some(Ok(name)) => name.to_owned(),
                 Some(Err(error)) => error.to_string(),
                 None => "everything".to_owned(),
             })),
-            ended = phase.wait_for(|phase| *phase != Phase::Running) => Some(match ended.map(|phase| *phase) {
-                Ok(Phase::Removed) => Failed::Removed,
-                Ok(Phase::Outdated) => Failed::Outdated,
-                Ok(Phase::ProgramTooOld) => Failed::ProgramTooOld,
-                Ok(Phase::Diverged) => Failed::Diverged { kept: self.data.evidence() },
+            ended = phase.wait_for(|phase| *phase != MemberPhase::Running) => Some(match ended.map(|phase| *phase) {
+                Ok(MemberPhase::Removed) => FatalNodeError::Removed,
+                Ok(MemberPhase::Outdated) => FatalNodeError::Outdated,
+                Ok(MemberPhase::ProgramTooOld) => FatalNodeError::ProgramTooOld,
+                Ok(MemberPhase::Diverged) => FatalNodeError::Diverged { kept: self.data.evidence() },
                 _ => storage_failed(self.cluster.storage_failure().unwrap_or_default()),
             }),
         };
@@ -152,7 +155,7 @@ impl Node {
             }
             self.extensions.finish().await;
             // These requests are open at another node, so they are not among this node's tasks.
-            if timeout(FAREWELL, self.cluster.close_gateway()).await.is_err() {
+            if timeout(OPEN_REQUESTS_TIMEOUT, self.cluster.close_gateway()).await.is_err() {
                 tracing::warn!("interrupted some requests that came through nodes in the perimeter");
             }
         }
@@ -166,14 +169,15 @@ impl Node {
         let status = self.cluster.status();
         if status.leader == Some(status.node) && status.quorum && status.members.len() > 1 {
             let actor = Actor::LocalOperator(status.node);
-            match timeout(HAND_OVER, self.cluster.transfer_leader(None, actor)).await {
+            match timeout(LEADER_TRANSFER_TIMEOUT, self.cluster.transfer_leader(None, actor)).await {
                 Ok(Ok(leader)) => tracing::info!(%leader, "transferred leadership"),
                 Ok(Err(error)) => tracing::warn!(%error, "could not transfer leadership"),
                 Err(_) => tracing::warn!("could not transfer leadership in time"),
             }
         }
         self.stopper.stop();
-        let ended = timeout(FAREWELL, async { while self.tasks.join_next().await.is_some() {} }).await;
+        let ended =
+            timeout(OPEN_REQUESTS_TIMEOUT, async { while self.tasks.join_next().await.is_some() {} }).await;
         if ended.is_err() {
             tracing::warn!("interrupted some requests that did not end in time");
             self.tasks.shutdown().await;
@@ -185,14 +189,14 @@ impl Node {
 
     /// Commits the outcomes of the tickets that this node is still working on.
     async fn tell_outcomes(&self) {
-        if *self.cluster.phase().borrow() != Phase::Running {
+        if *self.cluster.phase().borrow() != MemberPhase::Running {
             return;
         }
         let own = self.cluster.node();
         let is_open = |ticket: &Ticket| ticket.node == own && ticket.state == TicketState::Open;
         let mut states = self.cluster.states();
         let told = states.wait_for(|state| !state.tickets().any(is_open));
-        if timeout(OUTCOMES, told).await.is_err() {
+        if timeout(DETACHED_WORK_TIMEOUT, told).await.is_err() {
             tracing::warn!(
                 "could not record how some directory changes ended; the audit will show them as unknown"
             );

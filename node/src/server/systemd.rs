@@ -4,8 +4,8 @@
 //! The watchdog is notified only while Raft responds and the disk writes its pending data. A lost quorum does not
 //! matter here, because restarting a node would not help. If systemd did not start the process, nothing is sent.
 
-use crate::host::stop::Stop;
-use crate::telemetry::health::Health;
+use crate::host::shutdown::ShutdownSignal;
+use crate::telemetry::health::HealthChecker;
 use async_trait::async_trait;
 use passquorum_domain::ports::{Consensus as _, LogPositions};
 use passquorum_raft::Cluster;
@@ -16,10 +16,10 @@ use std::time::Duration;
 use std::{env, io};
 
 /// How often the node is checked if there is no watchdog.
-const LOOK: Duration = Duration::from_secs(2);
+const DEFAULT_CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
 /// The connection to the systemd that started this process.
-pub(crate) struct Manager {
+pub(crate) struct SystemdNotifier {
     socket: UnixDatagram,
     /// systemd ends the process when it receives no notification for this long.
     watchdog: Option<Duration>,
@@ -31,7 +31,7 @@ pub(crate) trait LivenessProbe: Send {
     async fn is_alive(&mut self, within: Duration) -> bool;
 }
 
-impl Manager {
+impl SystemdNotifier {
     /// The systemd that started this process, or `None`.
     pub(crate) fn of_this_process() -> io::Result<Option<Self>> {
         let Some(address) = env::var_os("NOTIFY_SOCKET").and_then(|address| address.into_string().ok())
@@ -64,13 +64,14 @@ impl Manager {
 
 /// Reports the node's status to systemd until the node stops.
 pub(crate) async fn keep_notified(
-    manager: Manager,
-    health: Arc<Health>,
+    manager: SystemdNotifier,
+    health: Arc<HealthChecker>,
     mut probe: impl LivenessProbe,
-    mut stop: Stop,
+    mut stop: ShutdownSignal,
 ) {
     // Three checks fit into the watchdog's time, so that a late one does no harm.
-    let pause = manager.watchdog.map_or(LOOK, |watchdog| watchdog / 3).min(LOOK);
+    let pause =
+        manager.watchdog.map_or(DEFAULT_CHECK_INTERVAL, |watchdog| watchdog / 3).min(DEFAULT_CHECK_INTERVAL);
     manager.notify("READY=1");
     let mut told = String::new();
     loop {
@@ -134,11 +135,11 @@ mod tests {
     use super::*;
     use crate::host::env::{SystemClock, SystemEntropy};
     use crate::host::fake_consensus::FakeConsensus;
-    use crate::host::stop;
+    use crate::host::shutdown;
     use crate::keys::keyring::Keyring;
     use passquorum_ad_sync::mirror::MirrorStatus;
-    use passquorum_domain::rate_limit::Refusals;
-    use passquorum_domain::state::instance::Role;
+    use passquorum_domain::rate_limit::RefusalCounters;
+    use passquorum_domain::state::instance::NodeRole;
     use std::sync::atomic::{AtomicBool, Ordering};
     use tokio::sync::watch;
 
@@ -151,13 +152,20 @@ mod tests {
         }
     }
 
-    fn health() -> Arc<Health> {
+    fn health() -> Arc<HealthChecker> {
         let (_, mirrored) = watch::channel(MirrorStatus::Waiting);
         let keyring = Arc::new(Keyring::empty(Arc::new(SystemEntropy)));
-        let refusals = Refusals::new(Arc::new(SystemClock));
+        let refusals = RefusalCounters::new(Arc::new(SystemClock));
         let alone = Arc::new(FakeConsensus::default());
         let tls = crate::keys::site_tls::tests::any();
-        Arc::new(Health::new(alone, keyring, Role::Voter, [mirrored.clone(), mirrored], refusals, tls))
+        Arc::new(HealthChecker::new(
+            alone,
+            keyring,
+            NodeRole::Voter,
+            [mirrored.clone(), mirrored],
+            refusals,
+            tls,
+        ))
     }
 
     async fn next(socket: &tokio::net::UnixDatagram) -> String {
@@ -172,8 +180,8 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("notify");
         let socket = tokio::net::UnixDatagram::bind(&path).unwrap();
-        let manager = Manager::at(path.to_str().unwrap(), Some(Duration::from_millis(30))).unwrap();
-        let (stopper, stop) = stop::channel();
+        let manager = SystemdNotifier::at(path.to_str().unwrap(), Some(Duration::from_millis(30))).unwrap();
+        let (stopper, stop) = shutdown::channel();
         let alive = Arc::new(AtomicBool::new(true));
         let told = tokio::spawn(keep_notified(manager, health(), Given(Arc::clone(&alive)), stop));
         assert_eq!(next(&socket).await, "READY=1");
@@ -200,8 +208,8 @@ mod tests {
         let path = folder.path().join("notify");
         let socket = UnixDatagram::bind(&path).unwrap();
         socket.set_nonblocking(true).unwrap();
-        let manager = Manager::at(path.to_str().unwrap(), Some(Duration::from_secs(30))).unwrap();
-        let (stopper, stop) = stop::channel();
+        let manager = SystemdNotifier::at(path.to_str().unwrap(), Some(Duration::from_secs(30))).unwrap();
+        let (stopper, stop) = shutdown::channel();
         let told = tokio::spawn(keep_notified(manager, health(), Given(Arc::default()), stop));
         tokio::time::sleep(Duration::from_secs(120)).await;
         stopper.stop();
@@ -216,7 +224,7 @@ mod tests {
     fn a_name_in_the_abstract_namespace_is_reached_too() {
         let name = format!("passquorum-test-{}", std::process::id());
         let socket = UnixDatagram::bind_addr(&SocketAddr::from_abstract_name(&name).unwrap()).unwrap();
-        Manager::at(&format!("@{name}"), None).unwrap().notify("READY=1");
+        SystemdNotifier::at(&format!("@{name}"), None).unwrap().notify("READY=1");
         let mut buffer = [0; 16];
         let length = socket.recv(&mut buffer).unwrap();
         assert_eq!(&buffer[..length], b"READY=1");

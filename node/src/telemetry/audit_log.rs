@@ -4,8 +4,8 @@
 //! No line contains the name of a user, because records store names encrypted or as keyed hashes. Changes of labels are
 //! frequent and logged at `debug`, everything else at `info`. All lines have their own target.
 
-use crate::host::stop::Stop;
-use passquorum_domain::state::State;
+use crate::host::shutdown::ShutdownSignal;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{AuditEvent, AuditRecord};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
@@ -15,11 +15,15 @@ use tokio::sync::watch;
 use tracing::Level;
 
 /// The log target of the records.
-const TARGET: &str = "audit";
+const AUDIT_TARGET: &str = "audit";
 
 /// Logs the records that are applied from now on, until the signal to stop. Records from before the node joined are
 /// in the logs of other nodes.
-pub(crate) async fn follow(node: NodeId, mut states: watch::Receiver<Arc<State>>, mut stop: Stop) {
+pub(crate) async fn follow(
+    node: NodeId,
+    mut states: watch::Receiver<Arc<RealmState>>,
+    mut stop: ShutdownSignal,
+) {
     let mut last = states.borrow_and_update().totals().audit_seq;
     loop {
         let changed = tokio::select! {
@@ -37,7 +41,7 @@ pub(crate) async fn follow(node: NodeId, mut states: watch::Receiver<Arc<State>>
 }
 
 /// Logs the records after the given one that are newer than the node's joining. Returns the number of the last one.
-fn log_records(state: &State, after: u64, joined: Option<Timestamp>) -> u64 {
+fn log_records(state: &RealmState, after: u64, joined: Option<Timestamp>) -> u64 {
     let new: Vec<_> = state.audit().rev().take_while(|record| record.seq > after).collect();
     let of_its_time = |record: &&AuditRecord| joined.is_some_and(|joined| joined <= record.at);
     new.into_iter().rev().filter(of_its_time).for_each(line);
@@ -47,7 +51,7 @@ fn log_records(state: &State, after: u64, joined: Option<Timestamp>) -> u64 {
 fn line(record: &AuditRecord) {
     let AuditRecord { seq, at, actor, event, subject, .. } = record;
     let is_label = matches!(event, AuditEvent::LabelWritten(..) | AuditEvent::LabelRemoved(_));
-    if is_label && !tracing::event_enabled!(target: TARGET, Level::DEBUG) {
+    if is_label && !tracing::event_enabled!(target: AUDIT_TARGET, Level::DEBUG) {
         return;
     }
     let actor = kind(actor);
@@ -55,9 +59,9 @@ fn line(record: &AuditRecord) {
     let event = kind(event);
     let subject = subject.map(tracing::field::display);
     if is_label {
-        tracing::debug!(target: TARGET, seq, at = at.0, actor, event, refused, subject, "audit");
+        tracing::debug!(target: AUDIT_TARGET, seq, at = at.0, actor, event, refused, subject, "audit");
     } else {
-        tracing::info!(target: TARGET, seq, at = at.0, actor, event, refused, subject, "audit");
+        tracing::info!(target: AUDIT_TARGET, seq, at = at.0, actor, event, refused, subject, "audit");
     }
 }
 
@@ -84,7 +88,7 @@ mod tests {
     use passquorum_domain::types::ids::{KeyedHash, RequestId};
     use uuid::Uuid;
 
-    fn record(state: &mut State, number: u8, actor: Actor, action: Action) {
+    fn record(state: &mut RealmState, number: u8, actor: Actor, action: Action) {
         let request = RequestId::Internal(Uuid::from_u128(number.into()));
         let command = Command { request, at: Timestamp(1_000), actor, detail: None, action };
         drop(state.apply(command).outcome);
@@ -92,9 +96,9 @@ mod tests {
 
     #[test]
     fn each_new_record_is_one_line_with_the_hash_of_a_person_and_nothing_else_of_anybody() {
-        let mut state = State::default();
+        let mut state = RealmState::default();
         let person = KeyedHash([7; 32]);
-        let before = |state: &State| state.totals().audit_seq;
+        let before = |state: &RealmState| state.totals().audit_seq;
         record(&mut state, 1, Actor::Anonymous, Action::Sweep);
         let seen = before(&state);
         record(&mut state, 2, Actor::User(person), Action::LiftLock(person));

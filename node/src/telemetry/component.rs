@@ -1,20 +1,20 @@
 //! The components of the program, with the targets under which they log.
 
-use passquorum_domain::config::log_rule::Component;
+use passquorum_domain::config::log_rule::LogComponent;
 
 /// The beginning of a component's log targets.
-pub(super) fn target(component: Component) -> &'static str {
+pub(super) fn target(component: LogComponent) -> &'static str {
     match component {
-        Component::Node => "passquorum_node",
-        Component::Raft => "passquorum_raft",
-        Component::Openraft => "openraft",
-        Component::Storage => "passquorum_storage",
-        Component::Directory => "passquorum_ad_sync",
-        Component::Sites => "passquorum_sites",
+        LogComponent::Node => "passquorum_node",
+        LogComponent::Raft => "passquorum_raft",
+        LogComponent::Openraft => "openraft",
+        LogComponent::Storage => "passquorum_storage",
+        LogComponent::Directory => "passquorum_ad_sync",
+        LogComponent::Sites => "passquorum_sites",
     }
 }
 
 /// The component that logs with this target.
-pub(super) fn component_of(name: &str) -> Option<Component> {
-    Component::ALL.into_iter().find(|component| name.starts_with(target(*component)))
+pub(super) fn component_of(name: &str) -> Option<LogComponent> {
+    LogComponent::ALL.into_iter().find(|component| name.starts_with(target(*component)))
 }

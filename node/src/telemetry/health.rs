@@ -4,7 +4,7 @@
 //! role needs it, and is not stopping. A node in the perimeter must also reach a voter. Being the leader is not
 //! enough, because a leader that lost its quorum may take a while to notice.
 
-use crate::keys::authority::{signer_of_pem, validity_of_pem};
+use crate::keys::ca::{signer_of_pem, validity_of_pem};
 use crate::keys::keyring::Keyring;
 use crate::keys::site_tls::SiteTls;
 use axum::extract::State;
@@ -14,11 +14,11 @@ use axum::{Json, Router};
 use http::StatusCode;
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::ports::{BreachList, ClusterStatus, Consensus, Fingerprint};
+use passquorum_domain::ports::{BreachList, CaFingerprint, ClusterStatus, Consensus};
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::projections::{self, findings::Finding};
-use passquorum_domain::rate_limit::Refusals;
-use passquorum_domain::state::instance::{Instance, Role};
+use passquorum_domain::rate_limit::RefusalCounters;
+use passquorum_domain::state::instance::{Instance, NodeRole};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -29,16 +29,16 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use tokio::sync::watch;
 
 /// A node that is further behind is not ready.
-const READY_LAG: u64 = 1000;
+const MAX_READY_LAG: u64 = 1000;
 
 /// The sources from which the health of the node is determined.
-pub struct Health {
+pub struct HealthChecker {
     pub consensus: Arc<dyn Consensus>,
     pub keyring: Arc<Keyring>,
-    pub role: Role,
+    pub role: NodeRole,
     mirrored: watch::Receiver<MirrorStatus>,
     published: watch::Receiver<MirrorStatus>,
-    refusals: Arc<Refusals>,
+    refusals: Arc<RefusalCounters>,
     site_tls: Arc<SiteTls>,
     /// The list of breached passwords. Nodes in the perimeter have none, because they do not change passwords
     /// themselves.
@@ -75,7 +75,7 @@ pub struct NodeStatus {
     /// The fingerprint by which other realms identify this one: the SHA-256 hash of its authority's certificate. A
     /// node of the previous release does not report it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub authority: Option<Fingerprint>,
+    pub authority: Option<CaFingerprint>,
     /// On a node in the perimeter: the connected voters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub lenders: Option<BTreeSet<NodeId>>,
@@ -119,15 +119,15 @@ pub struct Readiness {
     reasons: Vec<&'static str>,
 }
 
-impl Health {
+impl HealthChecker {
     /// The health of a node that is not stopping.
     #[must_use]
     pub fn new(
         consensus: Arc<dyn Consensus>,
         keyring: Arc<Keyring>,
-        role: Role,
+        role: NodeRole,
         [mirrored, published]: [watch::Receiver<MirrorStatus>; 2],
-        refusals: Arc<Refusals>,
+        refusals: Arc<RefusalCounters>,
         site_tls: Arc<SiteTls>,
     ) -> Self {
         let draining = AtomicBool::new(false);
@@ -204,7 +204,7 @@ impl Health {
     }
 
     /// The requests that this node refused because of a limit.
-    pub(crate) fn refusals(&self) -> &Refusals {
+    pub(crate) fn refusals(&self) -> &RefusalCounters {
         &self.refusals
     }
 }
@@ -240,7 +240,7 @@ fn readiness(status: &ClusterStatus, holds_key: bool, draining: bool, cut_off: b
         (status.leader.is_none(), "no leader is known"),
         (!status.quorum, "no quorum stands behind the leader"),
         (lag.is_none(), "the node is not a member of the realm"),
-        (lag.is_some_and(|lag| lag > READY_LAG), "the node is behind the log"),
+        (lag.is_some_and(|lag| lag > MAX_READY_LAG), "the node is behind the log"),
         (!holds_key, "the realm key has not arrived"),
         (!status.takes_part, "the voters have not welcomed the node yet"),
         (!status.clock_fit, "the clock is too far from the majority's (PQ-CLOCK-SKEW)"),
@@ -250,11 +250,11 @@ fn readiness(status: &ClusterStatus, holds_key: bool, draining: bool, cut_off: b
 }
 
 /// The health checks for load balancers. They are open to everyone and reveal nothing about the realm.
-pub fn probes(health: Arc<Health>) -> Router {
+pub fn probes(health: Arc<HealthChecker>) -> Router {
     Router::new().route("/live", get(|| async { "alive\n" })).route("/ready", get(ready)).with_state(health)
 }
 
-async fn ready(State(health): State<Arc<Health>>) -> Response {
+async fn ready(State(health): State<Arc<HealthChecker>>) -> Response {
     let readiness = health.readiness();
     let status = if readiness.ready { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
     (status, Json(readiness)).into_response()
@@ -272,7 +272,7 @@ mod tests {
             id: NodeId(1),
             name: "one".to_owned(),
             role: MemberRole::Voter,
-            joined_as: Some(Role::Voter),
+            joined_as: Some(NodeRole::Voter),
             cluster_address: "one:7400".to_owned(),
             leader: true,
             site_url: "https://one".to_owned(),
@@ -304,7 +304,7 @@ mod tests {
         let mut no_quorum = status();
         no_quorum.quorum = false;
         let mut behind = status();
-        behind.members[0].lag = Some(READY_LAG + 1);
+        behind.members[0].lag = Some(MAX_READY_LAG + 1);
         let mut outside = status();
         outside.members.clear();
         let mut wrong_clock = status();

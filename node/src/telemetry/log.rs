@@ -7,11 +7,11 @@
 pub(crate) mod filter;
 
 use crate::config::{LogFormat, LogSettings, NodeConfig};
-use crate::host::stop::Stop;
+use crate::host::shutdown::ShutdownSignal;
 use crate::telemetry::log_file::LogFile;
-use crate::telemetry::otlp::{self, CollectorError, Exporter};
+use crate::telemetry::otlp::{self, CollectorError, OtlpExporter};
 use filter::LogFilter;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_raft::PeerIdentity;
 use std::io::{self, Write as _};
@@ -49,13 +49,13 @@ pub struct LogControl {
 pub fn install(
     config: &NodeConfig,
     identity: &PeerIdentity,
-) -> Result<(LogControl, Option<Exporter>), LogError> {
+) -> Result<(LogControl, Option<OtlpExporter>), LogError> {
     let settings = &config.log;
     let traces = config.otlp.as_ref().is_some_and(|otlp| otlp.send.traces);
     let base = LogFilter::read(&settings.filter);
     let (filter, handle) = reload::Layer::new(base.with_rules(&[], NodeId(0), traces));
     let resource = || otlp::resource(&config.name, identity);
-    let otlp = config.otlp.as_ref().map(|otlp| Exporter::start(otlp, resource())).transpose()?;
+    let otlp = config.otlp.as_ref().map(|otlp| OtlpExporter::start(otlp, resource())).transpose()?;
     let (exporter, to_collector) = otlp.unzip();
     if let Err(error) = subscriber(filter, to_collector, settings)?.try_init() {
         tracing::debug!(%error, "logging is already set up");
@@ -69,12 +69,12 @@ pub fn install(
 /// Reports mistakes in the filter to the log and also to standard error, because the filter may hide errors, and
 /// nobody may read the log file.
 fn tell_problems(problems: &[String], settings: &LogSettings) {
-    const RIGHT: &str = "use a filter such as info or info,passquorum_raft=debug";
+    const FILTER_HINT: &str = "use a filter such as info or info,passquorum_raft=debug";
     let problems = problems.join("; ");
-    tracing::error!(%problems, "log.filter in node.toml is wrong: {RIGHT}");
+    tracing::error!(%problems, "log.filter in node.toml is wrong: {FILTER_HINT}");
     if settings.file.is_some() || !tracing::enabled!(tracing::Level::ERROR) {
         // Standard error is closed, so this cannot be reported.
-        let _ = writeln!(io::stderr(), "log.filter in node.toml is wrong: {problems}; {RIGHT}");
+        let _ = writeln!(io::stderr(), "log.filter in node.toml is wrong: {problems}; {FILTER_HINT}");
     }
 }
 
@@ -89,7 +89,7 @@ fn subscriber<C>(
 where
     C: Layer<Layered<reload::Layer<EnvFilter, Registry>, Registry>> + Send + Sync + 'static,
 {
-    let lines = lines(settings)?.with_filter(filter_fn(|metadata| metadata.target() != otlp::TRACE));
+    let lines = lines(settings)?.with_filter(filter_fn(|metadata| metadata.target() != otlp::TRACE_TARGET));
     Ok(tracing_subscriber::registry().with(filter).with(to_collector).with(lines))
 }
 
@@ -114,7 +114,12 @@ where
 
 impl LogControl {
     /// Applies the realm's logging rules for one node until the signal to stop.
-    pub async fn follow(self, node: NodeId, mut states: watch::Receiver<Arc<State>>, mut stop: Stop) {
+    pub async fn follow(
+        self,
+        node: NodeId,
+        mut states: watch::Receiver<Arc<RealmState>>,
+        mut stop: ShutdownSignal,
+    ) {
         let mut in_force = Vec::new();
         loop {
             let state = states.borrow_and_update().clone();

@@ -10,7 +10,7 @@ use std::path::PathBuf;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Longer lines are cut.
-const LONGEST_LINE: usize = 64 * 1024;
+const MAX_LINE_BYTES: usize = 64 * 1024;
 
 static LINES_LOST: AtomicU64 = AtomicU64::new(0);
 
@@ -84,8 +84,8 @@ impl LogFile {
 
 impl Write for LogFile {
     fn write(&mut self, line: &[u8]) -> io::Result<usize> {
-        let written = match line.get(..LONGEST_LINE) {
-            Some(start) if line.len() > LONGEST_LINE => self.put(&[start, b"\n"].concat()),
+        let written = match line.get(..MAX_LINE_BYTES) {
+            Some(start) if line.len() > MAX_LINE_BYTES => self.put(&[start, b"\n"].concat()),
             _ => self.put(line),
         };
         if written.is_err() {
@@ -163,7 +163,7 @@ mod tests {
         fs::create_dir(&inside).unwrap();
         log.write_all(b"back\n").unwrap();
         assert_eq!(fs::read_to_string(inside.join("node.log")).unwrap(), "back\n");
-        log.write_all(&vec![b'y'; 3 * LONGEST_LINE]).unwrap();
-        assert_eq!(fs::metadata(inside.join("node.log")).unwrap().len(), LONGEST_LINE as u64 + 1);
+        log.write_all(&vec![b'y'; 3 * MAX_LINE_BYTES]).unwrap();
+        assert_eq!(fs::metadata(inside.join("node.log")).unwrap().len(), MAX_LINE_BYTES as u64 + 1);
     }
 }

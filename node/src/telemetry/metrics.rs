@@ -19,13 +19,13 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 /// The result label for success. Other results are error codes.
-pub(crate) const OK: &str = "ok";
+pub(crate) const SUCCESS_LABEL: &str = "ok";
 
 /// The upper limits of the histogram buckets in seconds.
-const BUCKETS: [f64; 11] = [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 10.0];
+const DURATION_BUCKETS: [f64; 11] = [0.002, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 10.0];
 /// Histograms store each measurement until it is sorted into its bucket. A scrape does this, and without scrapes a
 /// task does it this often.
-const UPKEEP: Duration = Duration::from_secs(5);
+const UPKEEP_INTERVAL: Duration = Duration::from_secs(5);
 
 const COUNTERS: [(&str, &str); 9] = [
     ("pq_http_requests_total", "Answered requests, by site and class of status."),
@@ -64,18 +64,18 @@ pub struct Metrics {
     recorder: PrometheusRecorder,
     /// The answered requests by site and status class. The handles are stored because finding them by name takes
     /// longer than counting.
-    requests: Mutex<BTreeMap<(&'static str, &'static str), Requests>>,
+    requests: Mutex<BTreeMap<(&'static str, &'static str), RequestMetrics>>,
     /// The same for proposals, by result.
-    proposals: Mutex<BTreeMap<&'static str, Requests>>,
+    proposals: Mutex<BTreeMap<&'static str, RequestMetrics>>,
 }
 
 /// The metrics of requests with the same labels.
-struct Requests {
+struct RequestMetrics {
     count: Counter,
     durations: Histogram,
 }
 
-impl Requests {
+impl RequestMetrics {
     fn count(&self, took: Duration) {
         self.count.increment(1);
         self.durations.record(took);
@@ -85,7 +85,7 @@ impl Requests {
 impl Default for Metrics {
     fn default() -> Self {
         // This fails only for an empty list of buckets.
-        let builder = PrometheusBuilder::new().set_buckets(&BUCKETS).unwrap_or_default();
+        let builder = PrometheusBuilder::new().set_buckets(&DURATION_BUCKETS).unwrap_or_default();
         let recorder = builder.build_recorder();
         with_local_recorder(&recorder, || {
             COUNTERS.into_iter().for_each(|(name, help)| describe_counter!(name, help));
@@ -109,8 +109,9 @@ impl Metrics {
             for result in ["right", "wrong", "locked"] {
                 counter!("pq_attempts_total", "result" => result).increment(0);
             }
-            counter!("pq_proposals_total", "result" => OK).increment(0);
-            counter!("pq_directory_requests_total", "operation" => "find", "result" => OK).increment(0);
+            counter!("pq_proposals_total", "result" => SUCCESS_LABEL).increment(0);
+            counter!("pq_directory_requests_total", "operation" => "find", "result" => SUCCESS_LABEL)
+                .increment(0);
             let _proposals = histogram!("pq_proposal_duration_seconds");
             let _directory = histogram!("pq_directory_request_duration_seconds", "operation" => "find");
         });
@@ -126,7 +127,10 @@ impl Metrics {
         };
         let find = || {
             let count = counter!("pq_http_requests_total", "site" => site, "status" => class);
-            Requests { count, durations: histogram!("pq_http_request_duration_seconds", "site" => site) }
+            RequestMetrics {
+                count,
+                durations: histogram!("pq_http_request_duration_seconds", "site" => site),
+            }
         };
         let mut requests = self.requests.lock().unwrap_or_else(PoisonError::into_inner);
         requests
@@ -136,7 +140,7 @@ impl Metrics {
     }
 
     pub(crate) fn count_proposal(&self, result: &'static str, took: Duration) {
-        let find = || Requests {
+        let find = || RequestMetrics {
             count: counter!("pq_proposals_total", "result" => result),
             durations: histogram!("pq_proposal_duration_seconds"),
         };
@@ -196,7 +200,7 @@ impl Metrics {
     /// Sorts measurements into their buckets regularly, as long as this is polled.
     pub(crate) async fn tidy(&self) {
         loop {
-            tokio::time::sleep(UPKEEP).await;
+            tokio::time::sleep(UPKEEP_INTERVAL).await;
             self.recorder.handle().run_upkeep();
         }
     }

@@ -1,8 +1,8 @@
 //! The routes for monitoring systems and operators: `/status` and `/metrics`.
 
-use crate::telemetry::health::Health;
+use crate::telemetry::health::HealthChecker;
 use crate::telemetry::metrics::Metrics;
-use crate::telemetry::metrics::gauges::{self, Surroundings};
+use crate::telemetry::metrics::gauges::{self, ScrapeContext};
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
@@ -11,21 +11,21 @@ use http::header;
 use std::sync::Arc;
 
 /// The routes for monitoring. The caller adds access control before merging them.
-pub(crate) fn router(scraped: Scraped) -> Router {
-    let show = |State(scraped): State<Arc<Scraped>>| async move { Json(scraped.health.status()) };
+pub(crate) fn router(scraped: MonitoringState) -> Router {
+    let show = |State(scraped): State<Arc<MonitoringState>>| async move { Json(scraped.health.status()) };
     Router::new()
         .route("/status", get(show))
         .route("/metrics", get(show_metrics))
         .with_state(Arc::new(scraped))
 }
 
-pub(crate) struct Scraped {
-    pub(crate) health: Arc<Health>,
+pub(crate) struct MonitoringState {
+    pub(crate) health: Arc<HealthChecker>,
     pub(crate) metrics: Arc<Metrics>,
-    pub(crate) around: Surroundings,
+    pub(crate) around: ScrapeContext,
 }
 
-async fn show_metrics(State(scraped): State<Arc<Scraped>>) -> Response {
+async fn show_metrics(State(scraped): State<Arc<MonitoringState>>) -> Response {
     let text = gauges::render(&scraped.metrics, &scraped.health, &scraped.around);
     ([(header::CONTENT_TYPE, "text/plain; version=0.0.4")], text).into_response()
 }

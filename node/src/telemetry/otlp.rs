@@ -18,45 +18,45 @@ mod sender;
 pub use collector::CollectorError;
 
 pub(crate) use layer::OtlpLayer;
-pub(crate) use queue::{Count, Signal};
+pub(crate) use queue::{ExportOutcome, OtlpSignal};
 
 #[cfg(any(test, fuzzing))]
 pub(crate) use {collector::headers_in, sender::refused};
 
 use crate::config::OtlpSettings;
-use collector::Collector;
+use collector::CollectorClient;
 use opentelemetry_proto::tonic::common::v1::any_value::Value;
 use opentelemetry_proto::tonic::resource::v1::Resource;
 use outage_log::OutageLog;
 use passquorum_raft::PeerIdentity;
-use queue::Counts;
-use sender::Sender;
+use queue::ExportCounters;
+use sender::BatchSender;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 use tokio::sync::oneshot;
 
 /// The target of trace spans. They do not appear in the log lines.
-pub(crate) const TRACE: &str = "passquorum_trace";
+pub(crate) const TRACE_TARGET: &str = "passquorum_trace";
 /// The time limit for sending the remaining records when the node stops. After that they are lost.
-const FAREWELL: Duration = Duration::from_secs(2);
-const END: Duration = Duration::from_secs(3);
+const FLUSH_TIMEOUT: Duration = Duration::from_secs(2);
+const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// The counts of this process, which has only one exporter.
-static COUNTS: OnceLock<Arc<Counts>> = OnceLock::new();
+static EXPORT_COUNTERS: OnceLock<Arc<ExportCounters>> = OnceLock::new();
 
 /// The number of records of one kind with this outcome, or 0 without a collector.
-pub(crate) fn count(signal: Signal, count: Count) -> u64 {
-    COUNTS.get().map_or(0, |counts| counts.read(signal, count))
+pub(crate) fn count(signal: OtlpSignal, count: ExportOutcome) -> u64 {
+    EXPORT_COUNTERS.get().map_or(0, |counts| counts.read(signal, count))
 }
 
-/// The sending thread. Dropping this ends it. Only [`Exporter::finish`] sends the remaining records.
+/// The sending thread. Dropping this ends it. Only [`OtlpExporter::finish`] sends the remaining records.
 #[derive(Debug)]
-pub struct Exporter {
+pub struct OtlpExporter {
     stop: [oneshot::Sender<()>; 2],
     ended: oneshot::Receiver<()>,
 }
 
-impl Exporter {
+impl OtlpExporter {
     /// Starts the thread. The caller adds the layer to the log subscriber.
     ///
     /// # Errors
@@ -65,8 +65,8 @@ impl Exporter {
         settings: &OtlpSettings,
         resource: Resource,
     ) -> Result<(Self, OtlpLayer), CollectorError> {
-        let collector = Arc::new(Collector::new(settings)?);
-        let counts = Arc::clone(COUNTS.get_or_init(Arc::default));
+        let collector = Arc::new(CollectorClient::new(settings)?);
+        let counts = Arc::clone(EXPORT_COUNTERS.get_or_init(Arc::default));
         let (outbox, inboxes) = queue::channel(Arc::clone(&counts));
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
         let runtime = runtime.map_err(CollectorError::Thread)?;
@@ -77,14 +77,14 @@ impl Exporter {
         let sender = |signal, inbox| {
             let collector = Arc::clone(&collector);
             let counts = Arc::clone(&counts);
-            Sender::new(signal, inbox, collector, resource.clone(), counts, Arc::clone(&trouble))
+            BatchSender::new(signal, inbox, collector, resource.clone(), counts, Arc::clone(&trouble))
         };
-        let logs = sender(Signal::Logs, inboxes.logs);
-        let traces = sender(Signal::Traces, inboxes.traces);
+        let logs = sender(OtlpSignal::Logs, inboxes.logs);
+        let traces = sender(OtlpSignal::Traces, inboxes.traces);
         let run = move || {
             layer::leave_this_thread_out();
             runtime.block_on(async {
-                tokio::join!(logs.run(logs_stopped, FAREWELL), traces.run(traces_stopped, FAREWELL))
+                tokio::join!(logs.run(logs_stopped, FLUSH_TIMEOUT), traces.run(traces_stopped, FLUSH_TIMEOUT))
             });
             // Does not wait for a name lookup that is still running.
             runtime.shutdown_background();
@@ -98,7 +98,7 @@ impl Exporter {
     /// Sends the remaining records, for a short time at most.
     pub async fn finish(self) {
         let told = self.stop.map(|stop| stop.send(()).is_ok());
-        if told.contains(&true) && tokio::time::timeout(END, self.ended).await.is_err() {
+        if told.contains(&true) && tokio::time::timeout(SHUTDOWN_TIMEOUT, self.ended).await.is_err() {
             tracing::warn!("could not send the last records to the OTLP collector in time");
         }
     }

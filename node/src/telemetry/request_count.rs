@@ -9,7 +9,7 @@ use axum::extract::{Request, State};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::Response;
 use http::Method;
-use passquorum_domain::rate_limit::{Limit, Refusals};
+use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
 use passquorum_raft::refuse;
 use std::sync::Arc;
 use tokio::time::Instant;
@@ -17,15 +17,15 @@ use tracing::field::Empty;
 use tracing::{Instrument as _, Span};
 
 /// These paths are requested every few seconds and would only fill the traces.
-const PROBES: [&str; 3] = ["live", "ready", "metrics"];
+const PROBE_PATHS: [&str; 3] = ["live", "ready", "metrics"];
 
 /// Adds the counter to a router.
-pub(crate) fn wrap(router: Router, metrics: Arc<Metrics>, refusals: Arc<Refusals>) -> Router {
+pub(crate) fn wrap(router: Router, metrics: Arc<Metrics>, refusals: Arc<RefusalCounters>) -> Router {
     router.layer(from_fn_with_state((metrics, refusals), count))
 }
 
 async fn count(
-    State((metrics, refusals)): State<(Arc<Metrics>, Arc<Refusals>)>,
+    State((metrics, refusals)): State<(Arc<Metrics>, Arc<RefusalCounters>)>,
     request: Request,
     next: Next,
 ) -> Response {
@@ -38,7 +38,7 @@ async fn count(
         span.record("error", response.status().as_str());
     }
     metrics.count_request(site, response.status(), began.elapsed());
-    if let Some(limit) = response.extensions().get::<Limit>() {
+    if let Some(limit) = response.extensions().get::<LimitKind>() {
         refuse(&refusals, *limit);
     }
     response
@@ -48,11 +48,11 @@ async fn count(
 fn span_of(method: &Method, site: &'static str) -> Span {
     let usual = [Method::GET, Method::HEAD, Method::POST, Method::PUT, Method::PATCH, Method::DELETE];
     let method = usual.iter().find(|usual| *usual == method).map_or("_OTHER", Method::as_str);
-    if PROBES.contains(&site) {
+    if PROBE_PATHS.contains(&site) {
         return Span::none();
     }
     tracing::info_span!(
-        target: otlp::TRACE,
+        target: otlp::TRACE_TARGET,
         "request",
         kind = "server",
         site,
@@ -89,14 +89,14 @@ mod tests {
     use crate::host::env::{SystemClock, SystemEntropy};
     use crate::host::fake_consensus::FakeConsensus;
     use crate::keys::keyring::Keyring;
-    use crate::telemetry::health::Health;
-    use crate::telemetry::metrics::gauges::Surroundings;
-    use crate::telemetry::monitoring::{self, Scraped};
+    use crate::telemetry::health::HealthChecker;
+    use crate::telemetry::metrics::gauges::ScrapeContext;
+    use crate::telemetry::monitoring::{self, MonitoringState};
     use axum::body::Body;
     use axum::routing::get;
     use http_body_util::BodyExt as _;
     use passquorum_ad_sync::mirror::MirrorStatus;
-    use passquorum_domain::state::instance::Role;
+    use passquorum_domain::state::instance::NodeRole;
     use passquorum_domain::types::time::Timestamp;
     use std::path::Path;
     use tokio::sync::watch;
@@ -112,12 +112,12 @@ mod tests {
     #[tokio::test]
     async fn what_a_limit_refused_is_in_the_metrics_by_the_limits_name() {
         let (_mirror, mirrored) = watch::channel(MirrorStatus::Waiting);
-        let refusals = Refusals::new(Arc::new(SystemClock));
+        let refusals = RefusalCounters::new(Arc::new(SystemClock));
         let keyring = Arc::new(Keyring::empty(Arc::new(SystemEntropy)));
         let tls = crate::keys::site_tls::tests::any();
         let alone = Arc::new(FakeConsensus::default());
-        let role = Role::Voter;
-        let health = Arc::new(Health::new(
+        let role = NodeRole::Voter;
+        let health = Arc::new(HealthChecker::new(
             alone,
             keyring,
             role,
@@ -126,11 +126,11 @@ mod tests {
             tls,
         ));
         let metrics = Arc::new(Metrics::default());
-        let around = Surroundings { data: DataDir::at(Path::new("/")), started: Timestamp(1_000) };
-        let scraped = Scraped { health, metrics: Arc::clone(&metrics), around };
+        let around = ScrapeContext { data: DataDir::at(Path::new("/")), started: Timestamp(1_000) };
+        let scraped = MonitoringState { health, metrics: Arc::clone(&metrics), around };
         let refusing = get(|| async {
             let mut response = Response::new(Body::empty());
-            response.extensions_mut().insert(Limit::WrongTokens);
+            response.extensions_mut().insert(LimitKind::WrongTokens);
             response
         });
         let router = Router::new().route("/refusing", refusing).merge(monitoring::router(scraped));

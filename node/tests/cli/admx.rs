@@ -1,6 +1,6 @@
 //! The administrative template is well-formed, complete, and has the same settings as the program.
 
-use passquorum_client::settings::NAMES;
+use passquorum_client::settings::SETTING_NAMES;
 use roxmltree::{Document, Node};
 use std::collections::BTreeSet;
 
@@ -144,6 +144,6 @@ fn names_are_unique_categories_are_there_and_every_value_lies_in_our_own_key() {
             }
         }
     }
-    let known = once(NAMES.into_iter());
+    let known = once(SETTING_NAMES.into_iter());
     assert_eq!(once(values.into_iter()), known, "the template and the program know the same settings");
 }

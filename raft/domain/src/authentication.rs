@@ -3,9 +3,9 @@
 //! Invariant: no secret is printed. The log and the state hold keyed hashes of secrets only.
 
 pub mod credential;
+pub mod email_code;
 pub mod exchange;
 pub mod lockout;
-pub mod mail_code;
 pub mod method_attempt;
 pub mod passcode;
 pub mod password_record;

@@ -5,9 +5,8 @@
 
 pub mod admin_role;
 pub mod attempts;
-mod authorities;
-mod bundled;
-mod checker;
+mod branding;
+mod ca_certificates;
 pub mod clock_zone;
 pub mod connected_systems;
 mod connection;
@@ -15,48 +14,52 @@ mod custom_activity;
 pub mod daily_time;
 mod destination;
 mod difference;
+mod domain_names;
+mod email;
 mod enforcement;
-mod entered;
 pub mod factors;
-mod fault;
 mod first_password;
 mod general;
 mod history;
-mod known_as;
 pub mod languages;
 mod leavers;
 pub mod log_rule;
 mod logon;
-mod looks;
-mod mail;
 mod method_list;
 mod offline;
 pub mod passwords;
 mod personal_data;
 mod reports;
 mod roles;
+mod save_checks;
 pub mod schedule;
 mod sharing;
 mod undo;
+mod validation_error;
+mod validator;
 mod webhooks;
+mod workflow_bundle;
 
-pub use bundled::{BundledQuestion, BundledWorkflows, MissingQuestions};
+pub use branding::{
+    AccentColours, Branding, Colour, ColourScheme, ImageFormat, Logo, LogoError, LowContrastError,
+    ParseColourError,
+};
 pub use connection::{DirectoryEndpoint, DomainConnection, LdapsSettings};
 pub use difference::{FieldDifference, ObjectChange, ObjectDifference, PathPart, differences, summary};
-pub use entered::{NamedObject, WRITE_A_BASE};
-pub use fault::{Fault, InvalidField, Named, Unit};
 pub use general::{GeneralSettings, MirrorSettings};
 pub use history::{HistoryDatabase, HistorySettings};
-pub use logon::{LogonIdentifier, LogonSettings, PersonSearch, ShownAttribute};
-pub use looks::{Accent, Colour, ColourScheme, Logo, LogoFault, Looks, LowContrast, NotAColour, Picture};
+pub use logon::{LogonIdentifier, LogonSettings, PersonSearch, VisibleAttribute};
 pub use offline::OfflineSettings;
 pub use personal_data::{PersonalData, masked};
 pub use reports::{PeriodDirection, ReportKind, ReportSettings};
+pub use save_checks::{INVALID_BASE_MESSAGE, NamedObject};
 pub use sharing::ConnectionUse;
-pub use undo::{CannotUndo, undone};
+pub use undo::{UndoError, undone};
+pub use validation_error::{ConfigObjectKind, InvalidField, LimitUnit, ValidationError};
+pub use workflow_bundle::{BundledQuestion, BundledWorkflows, MissingQuestionsError};
 
-use self::fault::between;
-use crate::authentication::method_attempt::{AttemptPlace, GuessRules};
+use self::validation_error::between;
+use crate::authentication::method_attempt::{AttemptOrigin, GuessRules};
 use crate::config::admin_role::AdministratorGroup;
 
 use crate::policy::ManagementPolicy;
@@ -126,7 +129,7 @@ pub enum ConfigChange {
 /// A problem of a configuration: where it is, and what to do.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{field}: {message}")]
-pub struct Problem {
+pub struct ConfigProblem {
     /// Where, as a path such as `policies[0].lockout.threshold`.
     pub field: String,
     /// What is wrong and what would be right.
@@ -141,9 +144,9 @@ impl RealmConfig {
 
     /// The rules against guesses at one place, for a user of this policy.
     #[must_use]
-    pub fn guess_rules(&self, place: AttemptPlace, policy: Option<PolicyId>) -> GuessRules {
+    pub fn guess_rules(&self, place: AttemptOrigin, policy: Option<PolicyId>) -> GuessRules {
         let (separate_counters, max_failures) = match (place, policy.and_then(|id| self.policy(id))) {
-            (AttemptPlace::SignIn, _) => {
+            (AttemptOrigin::SignIn, _) => {
                 (self.general.attempts.staff_separate_counters, self.general.attempts.staff_max_failures)
             }
             (_, Some(policy)) => (policy.safeguards.separate_counters, policy.safeguards.max_failures),
@@ -156,8 +159,8 @@ impl RealmConfig {
     #[must_use]
     pub fn remembers_browsers(&self) -> bool {
         let of_policy =
-            |policy: &ManagementPolicy| self.guess_rules(AttemptPlace::SelfService, Some(policy.id));
-        self.guess_rules(AttemptPlace::SignIn, None).are_on()
+            |policy: &ManagementPolicy| self.guess_rules(AttemptOrigin::SelfService, Some(policy.id));
+        self.guess_rules(AttemptOrigin::SignIn, None).are_on()
             || self.policies.iter().map(of_policy).any(GuessRules::are_on)
     }
 
@@ -194,9 +197,9 @@ impl RealmConfig {
     }
 
     /// Applies a change and raises the revision. If the result is invalid, returns a message for each problem.
-    pub fn with(&self, change: ConfigChange) -> Result<Self, Vec<Problem>> {
+    pub fn with(&self, change: ConfigChange) -> Result<Self, Vec<ConfigProblem>> {
         self.changed(change, FeatureLevel::CURRENT)
-            .map_err(|faults| faults.into_iter().map(Problem::from).collect())
+            .map_err(|faults| faults.into_iter().map(ConfigProblem::from).collect())
     }
 
     /// Like [`Self::with`], but returns the problems as codes, the form that the state stores.
@@ -233,20 +236,20 @@ impl RealmConfig {
 
     /// Validates the configuration and returns a message for each problem.
     #[must_use]
-    pub fn problems(&self) -> Vec<Problem> {
-        self.faults(FeatureLevel::CURRENT).into_iter().map(Problem::from).collect()
+    pub fn problems(&self) -> Vec<ConfigProblem> {
+        self.faults(FeatureLevel::CURRENT).into_iter().map(ConfigProblem::from).collect()
     }
 
     pub(crate) fn faults(&self, level: FeatureLevel) -> Vec<InvalidField> {
         self.checked(level).problems
     }
 
-    fn checked(&self, level: FeatureLevel) -> Checker {
+    fn checked(&self, level: FeatureLevel) -> ConfigValidator {
         let known =
             self.connections.iter().map(|connection| (connection.id, connection.has_users())).collect();
         let sends_mail = self.general.mail.is_some();
         let factors = self.general.factors.clone();
-        let mut check = Checker { level, known, sends_mail, factors, problems: Vec::new() };
+        let mut check = ConfigValidator { level, known, sends_mail, factors, problems: Vec::new() };
         check.text("general.organisation", &self.general.organisation, 1..=100);
         check.lockout("general.source_limit", &self.general.source_limit);
         for (index, policy) in self.policies.iter().enumerate() {
@@ -273,10 +276,10 @@ impl RealmConfig {
         }
         if let Some(search) = &self.general.logon.search {
             if !(1..=PersonSearch::MAX_USERS).contains(&search.most) {
-                check.add("general.logon.search.most".to_owned(), between(1, 20, Unit::People));
+                check.add("general.logon.search.most".to_owned(), between(1, 20, LimitUnit::People));
             }
             if self.general.personal_data == PersonalData::Hidden {
-                check.add("general.logon.search".to_owned(), Fault::HiddenNames);
+                check.add("general.logon.search".to_owned(), ValidationError::HiddenNames);
             }
         }
         check.problems.extend(self.general.looks.problems(level));
@@ -297,10 +300,10 @@ impl RealmConfig {
             let at = format!("connections[{index}]");
             check.connection(&at, connection);
             if !aliases.insert(connection.alias.to_lowercase()) {
-                check.add(format!("{at}.alias"), Fault::RepeatedAlias);
+                check.add(format!("{at}.alias"), ValidationError::RepeatedAlias);
             }
             if !ids.insert(connection.id) {
-                check.add(format!("{at}.id"), Fault::RepeatedId(Named::Connection));
+                check.add(format!("{at}.id"), ValidationError::RepeatedId(ConfigObjectKind::Connection));
             }
         }
         let mut names = BTreeSet::new();
@@ -309,10 +312,10 @@ impl RealmConfig {
             let at = format!("policies[{index}]");
             check.policy(&at, policy);
             if !names.insert(policy.name.to_lowercase()) {
-                check.add(format!("{at}.name"), Fault::RepeatedName(Named::Policy));
+                check.add(format!("{at}.name"), ValidationError::RepeatedName(ConfigObjectKind::Policy));
             }
             if !ids.insert(policy.id) {
-                check.add(format!("{at}.id"), Fault::RepeatedId(Named::Policy));
+                check.add(format!("{at}.id"), ValidationError::RepeatedId(ConfigObjectKind::Policy));
             }
         }
         check.administrators(self);
@@ -334,13 +337,13 @@ fn remove<T>(items: &mut Vec<T>, field: &str, which: impl Fn(&T) -> bool) -> Res
     let before = items.len();
     items.retain(|item| !which(item));
     if items.len() == before {
-        return Err(vec![InvalidField { field: field.to_owned(), fault: Fault::NotThere }]);
+        return Err(vec![InvalidField { field: field.to_owned(), fault: ValidationError::NotThere }]);
     }
     Ok(())
 }
 
 /// Collects the problems of a configuration. Each part adds its checks beside its fields.
-struct Checker {
+struct ConfigValidator {
     level: FeatureLevel,
     /// The connections, and whether each has users.
     known: BTreeMap<ConnectionId, bool>,

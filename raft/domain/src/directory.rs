@@ -2,23 +2,25 @@
 
 mod ad_site;
 mod computer;
+mod dn_syntax;
 mod identity;
 mod kind;
 mod login_name;
 mod password_rules;
 mod person_query;
 mod server;
-mod spelling;
 
 pub use ad_site::AdSite;
-pub use computer::{Computer, ComputerName};
+pub use computer::{ComputerAccount, ComputerName};
+pub use dn_syntax::DnSyntaxError;
 pub use identity::{DirectoryId, NamingRoot, UserId};
-pub use kind::{DirectoryKind, UnknownDirectoryKind};
+pub use kind::{DirectoryKind, ParseDirectoryKindError};
 pub use login_name::{LoginName, implicit_upn};
 pub use password_rules::{DomainLockout, DomainPasswordAges, DomainPasswordRules, RulesSource};
 pub use person_query::{PersonQuery, digits_of};
-pub use server::{Address, AddressError, CLIENT_CONTROLLER, DEFAULT_CONTROLLER, START_TLS, Server};
-pub use spelling::Misspelling;
+pub use server::{
+    AddressError, CLIENT_CONTROLLER, ControllerAddress, DEFAULT_CONTROLLER, START_TLS_SCHEME, ServerEntry,
+};
 
 use crate::types::ids::ConnectionId;
 use crate::types::time::Timestamp;
@@ -118,8 +120,8 @@ impl DistinguishedName {
 
     /// A value that is equal for two names exactly if [`Self::is_same`].
     #[must_use]
-    pub fn normalised(&self) -> NormalName {
-        NormalName(normal(&self.0))
+    pub fn normalised(&self) -> NormalizedDn {
+        NormalizedDn(normal(&self.0))
     }
 
     /// Whether a quote is opened and not closed. It swallows all following parts, so no object is at or below
@@ -138,7 +140,7 @@ impl DistinguishedName {
 
 /// A distinguished name as the key of a set.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct NormalName(Vec<Vec<(String, String)>>);
+pub struct NormalizedDn(Vec<Vec<(String, String)>>);
 
 fn domain_label(part: &str) -> Option<&str> {
     let (kind, label) = part.trim().split_once('=')?;

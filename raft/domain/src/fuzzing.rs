@@ -3,27 +3,27 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
-mod typed;
+mod short_values;
 
-pub use typed::typed_values;
+pub use short_values::typed_values;
 
-use crate::authentication::secret::{Answer, Password};
+use crate::authentication::secret::{Password, SecurityAnswer};
 use crate::config::{ConfigChange, RealmConfig};
 use crate::directory::{ComputerName, DistinguishedName, LoginName};
 use crate::state::command::NewNode;
 use crate::state::label::LabelKey;
 use crate::types::ids::{Revision, TicketId};
-use passquorum_offline::code::{Challenge, Response};
-use passquorum_offline::record::{Enrolment, Offer};
+use passquorum_offline::code::{Challenge, ResponseCode};
+use passquorum_offline::record::{ComputerEnrolment, OfflineOffer};
+use passquorum_rules::context::{AccountDetails, RuleContext};
 use passquorum_rules::corpus::Corpus;
-use passquorum_rules::facts::{Facts, Owner};
 use passquorum_rules::rule::Rule;
 use passquorum_rules::words::WordLists;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::sync::LazyLock;
 
-static RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| {
+static CORPUS_RULES: LazyLock<Vec<Rule>> = LazyLock::new(|| {
     Corpus::read().into_iter().flat_map(|corpus| corpus.groups).flat_map(|group| group.rules).collect()
 });
 
@@ -67,11 +67,11 @@ fn take(change: ConfigChange) -> bool {
 /// Lines as the keywords that realm and computers publish, and as the names and codes that people type.
 pub fn offline(data: &[u8]) {
     let lines: Vec<String> = String::from_utf8_lossy(data).lines().map(str::to_owned).collect();
-    if let Some(enrolment) = Enrolment::read(&lines) {
-        assert_eq!(Enrolment::read(&enrolment.keywords()), Some(enrolment));
+    if let Some(enrolment) = ComputerEnrolment::read(&lines) {
+        assert_eq!(ComputerEnrolment::read(&enrolment.keywords()), Some(enrolment));
     }
-    if let Some(offer) = Offer::read(&lines) {
-        assert_eq!(Offer::read(&offer.keywords()), Some(offer));
+    if let Some(offer) = OfflineOffer::read(&lines) {
+        assert_eq!(OfflineOffer::read(&offer.keywords()), Some(offer));
     }
     for line in &lines {
         if let Ok(name) = ComputerName::parse(line) {
@@ -80,7 +80,7 @@ pub fn offline(data: &[u8]) {
         if let Ok(challenge) = line.parse::<Challenge>() {
             assert_eq!(challenge.to_string().parse(), Ok(challenge));
         }
-        if let Ok(response) = line.parse::<Response>() {
+        if let Ok(response) = line.parse::<ResponseCode>() {
             assert_eq!(response.to_string().parse(), Ok(response));
         }
     }
@@ -107,17 +107,17 @@ pub fn names(data: &[u8]) {
     if let Ok(id) = first.parse::<TicketId>() {
         assert_eq!(id.to_string().parse(), Ok(id));
     }
-    if let Ok(answer) = Answer::parse(first.to_owned()) {
+    if let Ok(answer) = SecurityAnswer::parse(first.to_owned()) {
         let normalized = answer.normalized();
         assert!(!normalized.starts_with(' ') && !normalized.ends_with(' '));
     }
     if let Ok(password) = Password::parse(first.to_owned()) {
         let account = second.to_owned();
         let display_name = text.to_owned();
-        let owner = Owner { account, display_name, ..Owner::default() };
+        let owner = AccountDetails { account, display_name, ..AccountDetails::default() };
         let lists = WordLists::new();
-        let facts = Facts { present: Some(second), ..Facts::of(&owner, &lists) };
-        for rule in &*RULES {
+        let facts = RuleContext { present: Some(second), ..RuleContext::of(&owner, &lists) };
+        for rule in &*CORPUS_RULES {
             let _ = rule.accepts(password.expose(), &facts);
         }
     }
@@ -135,7 +135,7 @@ pub(crate) mod tests {
     use crate::config::{DirectoryEndpoint, DomainConnection};
     use crate::policy::ManagementPolicy;
     use crate::policy::password_rules::{LengthRule, PasswordRule};
-    use crate::policy::qa::{QaPolicy, Question, QuestionKind};
+    use crate::policy::qa::{QaPolicy, QuestionKind, SecurityQuestion};
     use crate::policy::scope::{RoleScope, UserScope};
     use crate::policy::workflow::Workflow;
     use crate::types::ids::{ConnectionId, PolicyId, QuestionId, WorkflowId};
@@ -173,7 +173,7 @@ pub(crate) mod tests {
                 denied_ous: vec![dn("OU=Admins,DC=x")],
             }],
             qa: QaPolicy {
-                questions: vec![Question::new(
+                questions: vec![SecurityQuestion::new(
                     QuestionId(Uuid::from_u128(3)),
                     QuestionKind::Mandatory,
                     "Which town were you born in?",
@@ -188,7 +188,7 @@ pub(crate) mod tests {
             },
             lockout: LockoutSettings::DEFAULT,
             password_rules: vec![PasswordRule::Length(LengthRule { min: 8, max: 64 })],
-            notices: crate::mail::Notices::default(),
+            notices: crate::email::NoticeRecipients::default(),
             helpdesk: crate::policy::helpdesk::HelpdeskPolicy::default(),
             enforcement: crate::policy::enforcement::EnforcementRules::default(),
             methods: None,

@@ -3,7 +3,7 @@
 
 /// A deliberate bug.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Plant {
+pub enum PlantedBug {
     /// A command takes effect at the time when it is applied, not at its own.
     ApplyReadsClock,
     /// A repeated request is applied again.
@@ -45,22 +45,22 @@ pub enum Plant {
 }
 
 #[cfg(feature = "planted")]
-mod place {
-    use super::Plant;
+mod switch {
+    use super::PlantedBug;
     use std::cell::Cell;
 
     thread_local! {
-        static PLANTED: Cell<Option<Plant>> = const { Cell::new(None) };
+        static PLANTED: Cell<Option<PlantedBug>> = const { Cell::new(None) };
     }
 
     /// Plants a bug on this thread, or none.
-    pub fn set(plant: Option<Plant>) {
+    pub fn set(plant: Option<PlantedBug>) {
         PLANTED.set(plant);
     }
 
     /// Whether a bug is planted.
     #[must_use]
-    pub fn on(plant: Plant) -> bool {
+    pub fn on(plant: PlantedBug) -> bool {
         PLANTED.get() == Some(plant)
     }
 }
@@ -74,7 +74,7 @@ mod clock {
         static NOW: Cell<Timestamp> = const { Cell::new(Timestamp(0)) };
     }
 
-    /// Sets the clock that [`Plant::ApplyReadsClock`](super::Plant::ApplyReadsClock) reads.
+    /// Sets the clock that [`PlantedBug::ApplyReadsClock`](super::Plant::ApplyReadsClock) reads.
     pub fn set_clock(now: Timestamp) {
         NOW.set(now);
     }
@@ -90,11 +90,11 @@ pub(crate) use clock::clock;
 pub use clock::set_clock;
 
 #[cfg(feature = "planted")]
-pub use place::{on, set};
+pub use switch::{on, set};
 
 /// Whether a bug is planted: never.
 #[cfg(not(feature = "planted"))]
 #[must_use]
-pub const fn on(_plant: Plant) -> bool {
+pub const fn on(_plant: PlantedBug) -> bool {
     false
 }

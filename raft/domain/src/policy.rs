@@ -32,7 +32,7 @@ use self::safeguards::Safeguards;
 use self::scope::UserScope;
 use self::workflow::{Activity, Identifier, NotificationEvent, Workflow, WorkflowKind};
 use crate::authentication::lockout::LockoutSettings;
-use crate::mail::Notices;
+use crate::email::NoticeRecipients;
 use crate::types::document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{PolicyId, WorkflowId};
@@ -57,8 +57,8 @@ pub struct ManagementPolicy {
     /// What users can do.
     pub workflows: Vec<Workflow>,
     /// Who gets notices about the results by mail.
-    #[serde(default, with = "document::only", skip_serializing_if = "Notices::is_usual")]
-    pub notices: Notices,
+    #[serde(default, with = "document::only", skip_serializing_if = "NoticeRecipients::is_usual")]
+    pub notices: NoticeRecipients,
     /// Who may help these users, and with what.
     #[serde(default, with = "document::only", skip_serializing_if = "HelpdeskPolicy::is_usual")]
     pub helpdesk: HelpdeskPolicy,

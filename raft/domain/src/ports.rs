@@ -22,33 +22,36 @@ mod services;
 mod upgrades;
 mod vault;
 
-pub use backup::{BackupError, BackupFile, Backups};
+pub use backup::{BackupError, BackupFile, BackupService};
 pub use breaches::{BreachList, BreachListError, NoBreachList};
-pub use bundles::{Bundle, BundleError, Bundles, Fingerprint, NotAFingerprint, Signer};
-pub use container::{Container, ContainerError, Fence, Held, Mark};
+pub use bundles::{
+    BundleError, BundleService, BundleSigner, CaFingerprint, ParseFingerprintError, SignedBundle,
+};
+pub use container::{ChangeMarker, ContainerContent, ContainerError, Fence, StorageContainer};
 pub use directory::{
-    BarredReason, Candidate, CheckOutcome, ControllerCheck, Directories, Directory, Found, HavingProfile,
-    Listing, PasswordCheck, PasswordOwner, PushReport, ResetOptions, UserPages,
+    BarredReason, CheckOutcome, ControllerCheck, Directory, DirectoryProvider, PasswordCheck, PasswordOwner,
+    ProfileFilter, PushReport, ResetOptions, UserCandidate, UserFilter, UserLookup, UserPages,
 };
-pub use directory_error::{BrokenRule, DirectoryError, DirectoryReason, Retry};
+pub use directory_error::{DirectoryError, DirectoryErrorKind, PasswordRuleError, RetrySafety};
 pub use extensions::{
-    Answered, ExtensionError, Extensions, Phase, Printed, PrintedLine, Ran, ScriptFault, ScriptInput,
+    ExtensionError, ExtensionOutcome, ExtensionRunner, ScriptError, ScriptInput, ScriptLog, ScriptLogLine,
+    ScriptOutput, ScriptPhase,
 };
-pub use key_admin::{KeyAdmin, KeyCareError};
+pub use key_admin::{KeyAdmin, KeyAdminError};
 pub use leadership::{LeaderRead, LeaderReads, Leadership};
 pub use object_query::{ObjectKind, ObjectQuery};
 pub use points::{ConnectionPoints, PointsError};
-pub use rights::{Right, RightCheck, RightStatus, RightsAsked, RightsReport};
+pub use rights::{AccessRight, RightCheck, RightStatus, RightsQuery, RightsReport};
 pub use selftest::{SelfTestListener, SelfTestOutcome, SelfTestRequest, SelfTestResult};
-pub use services::{Datagrams, HttpRequest, HttpResponse, ServiceError, Services};
-pub use upgrades::{NodeSupport, Support, UpgradeStatus, Upgrades};
+pub use services::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
+pub use upgrades::{LevelSupport, NodeSupport, UpgradeAdmin, UpgradeStatus};
 pub use vault::{Vault, VaultError};
 
-use crate::state::State;
+use crate::state::RealmState;
 use crate::state::audit::Actor;
 use crate::state::command::Command;
-use crate::state::instance::Role;
-use crate::state::outcome::Outcome;
+use crate::state::instance::NodeRole;
+use crate::state::outcome::CommandOutcome;
 use crate::types::address::HostPort;
 use crate::types::error_code::ErrorCode;
 use crate::types::feature_level::FeatureLevel;
@@ -143,13 +146,13 @@ pub enum Consistency {
 pub trait Consensus: Send + Sync {
     /// Commits a command and returns its outcome. May be called on any node. Retries use the same request id, so the
     /// command is never applied twice.
-    async fn propose(&self, command: Command) -> Result<Outcome, ProposeError>;
+    async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError>;
 
     /// The state, as recent as requested. With [`Consistency::Local`] it never fails.
-    async fn read(&self, consistency: Consistency) -> Result<Arc<State>, ReadError>;
+    async fn read(&self, consistency: Consistency) -> Result<Arc<RealmState>, ReadError>;
 
     /// What this node has applied.
-    fn local(&self) -> Arc<State>;
+    fn local(&self) -> Arc<RealmState>;
 
     /// This node's id.
     fn node(&self) -> NodeId;
@@ -219,7 +222,7 @@ pub struct MemberStatus {
     pub role: MemberRole,
     /// Its intended role; programs of the previous release do not report it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub joined_as: Option<Role>,
+    pub joined_as: Option<NodeRole>,
     /// Where other nodes reach it; programs of the previous release do not report it.
     #[serde(default)]
     pub cluster_address: String,
@@ -259,7 +262,7 @@ pub enum MembershipError {
     QuorumAtRisk(String),
     /// Its role forbids it.
     #[error("node {0} is a {1}, which cannot vote")]
-    RoleForbids(NodeId, Role),
+    RoleForbids(NodeId, NodeRole),
     /// It has not caught up.
     #[error("node {0} has not caught up with the log yet")]
     NotCaughtUp(NodeId),
@@ -292,21 +295,21 @@ impl MembershipError {
 
 /// How much a removal may risk. None may leave the realm without a working majority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Removal {
+pub enum RemovalMode {
     /// Refuse to remove a live voter if another is down and the realm would have none to spare.
-    Careful,
+    Safe,
     /// Remove the voter even if the realm then has none to spare.
     Forced,
 }
 
 /// Operations on nodes. Each takes an actor for the audit. May be called on any voter.
 #[async_trait]
-pub trait Membership: Send + Sync {
+pub trait MembershipAdmin: Send + Sync {
     /// Makes a caught-up learner with the voter role a voter.
     async fn promote(&self, node: NodeId, actor: Actor) -> Result<(), MembershipError>;
 
     /// Removes a node for good; its id is never used again. Once this is decided, any leader completes it.
-    async fn remove(&self, node: NodeId, removal: Removal, actor: Actor) -> Result<(), MembershipError>;
+    async fn remove(&self, node: NodeId, removal: RemovalMode, actor: Actor) -> Result<(), MembershipError>;
 
     /// Makes peers use another address for a node, for example after its host moved.
     async fn move_node(&self, node: NodeId, to: HostPort, actor: Actor) -> Result<(), MembershipError>;
@@ -335,9 +338,9 @@ pub fn fresh_uuid(entropy: &dyn Entropy) -> uuid::Uuid {
 
 /// The header in which a joining node reports the feature level that it supports. It cannot go in the body, since older
 /// voters refuse unknown fields there.
-pub const SUPPORTED_LEVEL: &str = "passquorum-supported-level";
+pub const SUPPORTED_LEVEL_HEADER: &str = "passquorum-supported-level";
 /// The header in which it names its storage engine, if its operator has chosen one.
-pub const STORAGE_ENGINE: &str = "passquorum-storage-engine";
+pub const STORAGE_ENGINE_HEADER: &str = "passquorum-storage-engine";
 
 /// What a joining node sends.
 #[derive(Clone, Serialize, Deserialize)]
@@ -362,7 +365,7 @@ pub struct JoinGrant {
     pub realm: crate::types::ids::RealmId,
     /// The id it has from now on.
     pub node: NodeId,
-    pub role: Role,
+    pub role: NodeRole,
     /// Its certificate, PEM.
     pub certificate: String,
     /// The realm authority's certificate, PEM.
@@ -415,7 +418,7 @@ impl AdmissionError {
 
 /// Admits nodes and creates tokens. The secret part of a token leaves the process only as the returned text.
 #[async_trait]
-pub trait Admission: Send + Sync {
+pub trait NodeAdmission: Send + Sync {
     /// Uses a join token up, signs the node's certificate, and adds it as a learner.
     /// `supports` is the highest feature level of the node's program.
     async fn admit(&self, request: JoinRequest, supports: FeatureLevel) -> Result<JoinGrant, AdmissionError>;
@@ -424,7 +427,7 @@ pub trait Admission: Send + Sync {
     async fn create_join_token(
         &self,
         actor: Actor,
-        role: Role,
+        role: NodeRole,
         life: crate::types::time::Span,
     ) -> Result<String, AdmissionError>;
 

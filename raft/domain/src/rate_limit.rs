@@ -7,17 +7,17 @@ mod refusals;
 mod source_semaphore;
 mod window;
 
-pub use refusals::{Limit, Refusals};
-pub use source_semaphore::{Permit, SourceSemaphore};
-pub use window::Window;
+pub use refusals::{LimitKind, RefusalCounters};
+pub use source_semaphore::{SourcePermit, SourceSemaphore};
+pub use window::WindowLimiter;
 
 use std::net::IpAddr;
 
 /// The source that a network address counts as. A household or host with IPv6 has a whole /64 of addresses.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Source(u128);
+pub struct NetworkSource(u128);
 
-impl From<IpAddr> for Source {
+impl From<IpAddr> for NetworkSource {
     fn from(address: IpAddr) -> Self {
         match address.to_canonical() {
             IpAddr::V4(address) => Self(address.to_ipv6_mapped().to_bits()),
@@ -30,7 +30,7 @@ impl From<IpAddr> for Source {
 mod tests {
     use super::*;
 
-    fn source(address: &str) -> Source {
+    fn source(address: &str) -> NetworkSource {
         address.parse::<IpAddr>().unwrap().into()
     }
 

@@ -24,36 +24,36 @@ pub mod token;
 mod user_cells;
 pub mod webhook;
 
-pub use cell::{Cell, CellKey, MismatchedCell};
+pub use cell::{CellKey, CellMismatchError, StateCell};
 
 use crate::authentication::credential::Credential;
+use crate::authentication::email_code::EmailCode;
 use crate::authentication::exchange::Exchange;
-use crate::authentication::lockout::{AttemptTarget, Counter};
-use crate::authentication::mail_code::MailCode;
-use crate::authentication::method_attempt::{FailureStreak, KnownBrowser, RightAttempts, StreakKey};
+use crate::authentication::lockout::{AttemptCounter, AttemptTarget};
+use crate::authentication::method_attempt::{FailureStreak, KnownBrowser, StreakKey, SuccessfulAttempts};
 use crate::authentication::passcode::Passcode;
 use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::revocation::Revocation;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::RealmConfig;
 use crate::directory::{DirectoryId, NamingRoot, ObjectGuid};
-use crate::mail::QueuedMail;
+use crate::email::QueuedEmail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::{AuditRecord, ChainHash};
 use crate::state::claimed_staff::ClaimedStaff;
-use crate::state::config_history::KeptRevision;
+use crate::state::config_history::StoredRevision;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
-use crate::state::instance::{Instance, KeyWrap, Role};
+use crate::state::instance::{Instance, KeyWrap, NodeRole};
 use crate::state::label::{Label, LabelKey};
-use crate::state::outcome::Outcome;
+use crate::state::outcome::CommandOutcome;
 use crate::state::realm_keys::RealmKeys;
 use crate::state::ticket::Ticket;
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::state::webhook::WebhookProgress;
 use crate::types::address::HostPort;
-use crate::types::feature_level::{FeatureLevel, RealmTooOld};
+use crate::types::feature_level::{FeatureLevel, RealmTooOldError};
 use crate::types::ids::{
-    ApiTokenId, BulkTaskId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId,
+    ApiTokenId, BulkTaskId, ConnectionId, CredentialId, EmailId, ExchangeId, JoinTokenId, KeyedHash, NodeId,
     RealmId, RequestId, Revision, TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
@@ -78,7 +78,7 @@ pub struct Realm {
 
 /// Realm-wide counters.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, Default)]
-pub struct Totals {
+pub struct RealmCounters {
     /// The highest node id given out.
     pub last_node: u64,
     /// The revision of the last label write.
@@ -95,19 +95,19 @@ pub struct Totals {
 
 /// The stored outcome of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Remembered {
+pub struct StoredOutcome {
     /// The command's time.
     pub at: Timestamp,
     /// Returned again if the request is repeated.
-    pub outcome: Outcome,
+    pub outcome: CommandOutcome,
 }
 
 /// The replicated state.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct State {
+pub struct RealmState {
     pub(crate) realm: Option<Realm>,
     pub(crate) config: Option<Arc<RealmConfig>>,
-    pub(crate) totals: Totals,
+    pub(crate) totals: RealmCounters,
     pub(crate) instances: OrdMap<NodeId, Instance>,
     pub(crate) wraps: OrdMap<NodeId, KeyWrap>,
     pub(crate) join_tokens: OrdMap<JoinTokenId, JoinToken>,
@@ -116,12 +116,12 @@ pub struct State {
     pub(crate) api_tokens: OrdMap<ApiTokenId, ApiToken>,
     pub(crate) join_token_records: OrdMap<JoinTokenId, TokenRecord>,
     pub(crate) api_token_records: OrdMap<ApiTokenId, TokenRecord>,
-    pub(crate) counters: OrdMap<AttemptTarget, Counter>,
+    pub(crate) counters: OrdMap<AttemptTarget, AttemptCounter>,
     pub(crate) tickets: OrdMap<TicketId, Ticket>,
     pub(crate) labels: OrdMap<LabelKey, Label>,
     pub(crate) audit: OrdMap<u64, AuditRecord>,
-    pub(crate) requests: OrdMap<RequestId, Remembered>,
-    pub(crate) revisions: OrdMap<Revision, KeptRevision>,
+    pub(crate) requests: OrdMap<RequestId, StoredOutcome>,
+    pub(crate) revisions: OrdMap<Revision, StoredRevision>,
     pub(crate) keys: Option<RealmKeys>,
     /// When each node's newest certificate expires.
     pub(crate) certificates: OrdMap<NodeId, Timestamp>,
@@ -129,9 +129,9 @@ pub struct State {
     /// Passcodes that were not used yet, by subject.
     pub(crate) passcodes: OrdMap<KeyedHash, Passcode>,
     /// The mails that wait, and those that were closed lately.
-    pub(crate) outbox: OrdMap<MailId, QueuedMail>,
+    pub(crate) outbox: OrdMap<EmailId, QueuedEmail>,
     /// Recently mailed codes, by subject.
-    pub(crate) mail_codes: OrdMap<KeyedHash, MailCode>,
+    pub(crate) mail_codes: OrdMap<KeyedHash, EmailCode>,
     /// The notices that users have turned off, by subject.
     pub(crate) turned_off: OrdMap<KeyedHash, BTreeSet<NotificationEvent>>,
     /// The daily tasks that were ever started or requested.
@@ -149,7 +149,7 @@ pub struct State {
     /// What password policies need to know about earlier passwords, by subject.
     pub(crate) password_records: OrdMap<KeyedHash, Arc<PasswordRecord>>,
     pub(crate) controllers: OrdMap<ConnectionId, controllers::DomainStatus>,
-    pub(crate) offline: offline::Offline,
+    pub(crate) offline: offline::OfflineState,
     pub(crate) bulk_tasks: OrdMap<BulkTaskId, bulk_task::BulkTask>,
     /// The list of each bulk task. It has a cell of its own, which is written once.
     pub(crate) bulk_users: OrdMap<BulkTaskId, Sealed>,
@@ -162,7 +162,7 @@ pub struct State {
     /// By subject, the latest first.
     pub(crate) known_browsers: OrdMap<KeyedHash, Vec<KnownBrowser>>,
     /// By source.
-    pub(crate) right_attempts: OrdMap<KeyedHash, RightAttempts>,
+    pub(crate) right_attempts: OrdMap<KeyedHash, SuccessfulAttempts>,
     /// The directory of each naming root that can be nested, in the order of their first use.
     pub(crate) naming_roots: Arc<Vec<(NamingRoot, DirectoryId)>>,
     /// The directory that owns every id without a record of its own.
@@ -187,7 +187,7 @@ pub struct State {
     pub(crate) client_requests: imbl::OrdSet<(Timestamp, RequestId)>,
 }
 
-impl State {
+impl RealmState {
     /// The realm, once it was made.
     #[must_use]
     pub fn realm(&self) -> Option<&Realm> {
@@ -201,24 +201,24 @@ impl State {
     }
 
     /// The revisions of the configuration that are kept, oldest first, the one in force among them.
-    pub fn revisions(&self) -> impl DoubleEndedIterator<Item = &KeptRevision> {
+    pub fn revisions(&self) -> impl DoubleEndedIterator<Item = &StoredRevision> {
         self.revisions.values()
     }
 
     /// One kept revision of the configuration.
     #[must_use]
-    pub fn revision(&self, revision: Revision) -> Option<&KeptRevision> {
+    pub fn revision(&self, revision: Revision) -> Option<&StoredRevision> {
         self.revisions.get(&revision)
     }
 
     /// The previous revision, if it is kept. Revision numbers jump after a restore.
     #[must_use]
-    pub fn revision_before(&self, revision: Revision) -> Option<&KeptRevision> {
+    pub fn revision_before(&self, revision: Revision) -> Option<&StoredRevision> {
         self.revisions.range(..revision).next_back().map(|(_, kept)| kept)
     }
 
     #[must_use]
-    pub fn totals(&self) -> &Totals {
+    pub fn totals(&self) -> &RealmCounters {
         &self.totals
     }
 
@@ -233,7 +233,7 @@ impl State {
     pub fn voter_sites(&self) -> Vec<String> {
         let active = || self.instances().filter(|instance| instance.is_active());
         let is_shared = |url: &str| active().filter(|instance| instance.site_url == url).count() > 1;
-        let voters = active().filter(|instance| instance.role == Role::Voter);
+        let voters = active().filter(|instance| instance.role == NodeRole::Voter);
         voters
             .map(|voter| match voter.cluster_address.rsplit_once(':') {
                 Some((host, _)) if is_shared(&voter.site_url) => host.to_owned(),
@@ -275,9 +275,9 @@ impl State {
     ///
     /// # Errors
     /// Its level is below [`FeatureLevel::SIXTH`].
-    pub fn check_age(&self) -> Result<(), RealmTooOld> {
+    pub fn check_age(&self) -> Result<(), RealmTooOldError> {
         let is_too_old = self.realm.is_some() && self.level < FeatureLevel::SIXTH;
-        if is_too_old { Err(RealmTooOld(self.level)) } else { Ok(()) }
+        if is_too_old { Err(RealmTooOldError(self.level)) } else { Ok(()) }
     }
 
     /// The content of the level's cell: `None` if the level was never raised.

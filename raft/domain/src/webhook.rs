@@ -11,9 +11,9 @@ mod url;
 
 pub use event_group::EventGroup;
 pub use format::{RecordDetail, RecordFormat};
-pub use receiver::{NotAReceiverUrl, ReceiverUrl, SyslogUrl};
-pub use signing_key::{NotASigningKey, SigningKey};
-pub use url::{NotAWebhookUrl, WebhookUrl};
+pub use receiver::{ParseReceiverUrlError, ReceiverUrl, SyslogUrl};
+pub use signing_key::{ParseSigningKeyError, SigningKey};
+pub use url::{ParseWebhookUrlError, WebhookUrl};
 
 use crate::types::blob::Blob;
 use crate::types::feature_level::FeatureLevel;
@@ -35,7 +35,7 @@ pub struct Webhook {
     /// Its name; at most 100 characters.
     pub name: String,
     pub url: ReceiverUrl,
-    /// The bytes of its [`SigningKey`], sealed under [`crate::types::sealed::Purpose::Webhook`] with
+    /// The bytes of its [`SigningKey`], sealed under [`crate::types::sealed::KeyPurpose::Webhook`] with
     /// [`Webhook::context`]. Empty for syslog.
     #[serde(default = "Webhook::no_secret")]
     pub secret: Sealed,

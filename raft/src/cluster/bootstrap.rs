@@ -1,38 +1,38 @@
 //! Creates a cluster from an existing state by writing the storage of its first node before that node runs. Also
 //! reads such a state from the disk of a stopped member.
 
-use crate::cluster::error::StartError;
+use crate::cluster::error::ClusterStartError;
 use crate::integrity::store;
 use crate::integrity::store::ExpulsionReason;
 use crate::replication::state_machine::Replica;
 use crate::types::{NodeInfo, TypeConfig};
 use openraft::storage::RaftStateMachine as _;
 use openraft::{CommittedLeaderId, LogId, Membership, RaftLogReader as _, StorageError};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_storage::{EngineKind, Store, StoreError};
+use passquorum_storage::{EngineKind, RaftStore, StoreError};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::Arc;
 
 /// The number of terms in an epoch, as a power of two. So every term of a new epoch is higher than all terms of the
 /// epoch before, and everything that the new cluster does counts as newer than what the lost cluster did.
-const TERMS_OF_AN_EPOCH: u32 = 20;
+const EPOCH_TERM_BITS: u32 = 20;
 
 /// The end of a log. The log with the higher value has everything that was acknowledged in the other one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Reached {
+pub struct LogEnd {
     pub term: u64,
     pub index: u64,
 }
 
 /// The contents of a stopped member's disk.
 #[derive(Debug, Clone)]
-pub struct Survivor {
+pub struct RecoveredState {
     /// The state with every entry of the log applied. The last entries may never have been acknowledged.
-    pub state: Arc<State>,
+    pub state: Arc<RealmState>,
     /// The end of the log.
-    pub reached: Reached,
+    pub reached: LogEnd,
 }
 
 fn failed(error: StorageError<u64>) -> StoreError {
@@ -42,14 +42,14 @@ fn failed(error: StorageError<u64>) -> StoreError {
 /// Reads a member's storage without changing it.
 ///
 /// # Errors
-/// Returns [`StartError`] if the storage is damaged, in use, or must not be used.
-pub async fn survey(directory: &Path) -> Result<Survivor, StartError> {
-    let Store { mut log, mut state } =
-        Store::<TypeConfig, Replica>::open(directory, EngineKind::of(directory)?)?;
+/// Returns [`ClusterStartError`] if the storage is damaged, in use, or must not be used.
+pub async fn survey(directory: &Path) -> Result<RecoveredState, ClusterStartError> {
+    let RaftStore { mut log, mut state } =
+        RaftStore::<TypeConfig, Replica>::open(directory, EngineKind::of(directory)?)?;
     match store::standing(&log.records())? {
         None => {}
-        Some(ExpulsionReason::Diverged(index)) => return Err(StartError::Diverged { index }),
-        Some(ExpulsionReason::Outdated) => return Err(StartError::Outdated),
+        Some(ExpulsionReason::Diverged(index)) => return Err(ClusterStartError::Diverged { index }),
+        Some(ExpulsionReason::Outdated) => return Err(ClusterStartError::Outdated),
     }
     let last = log.last_log_id().max(state.last_applied());
     while state.last_applied() < last {
@@ -60,13 +60,11 @@ pub async fn survey(directory: &Path) -> Result<Survivor, StartError> {
         }
         state.apply(entries).await.map_err(failed)?;
     }
-    let reached = last.map_or(Reached { term: 0, index: 0 }, |last| Reached {
-        term: last.leader_id.term,
-        index: last.index,
-    });
+    let reached = last
+        .map_or(LogEnd { term: 0, index: 0 }, |last| LogEnd { term: last.leader_id.term, index: last.index });
     let published = state.subscribe();
     let state = published.borrow().machine.state();
-    Ok(Survivor { state, reached })
+    Ok(RecoveredState { state, reached })
 }
 
 /// Writes the storage of a node that forms a cluster by itself, from a state with a new epoch. `reached` is the end
@@ -76,15 +74,15 @@ pub async fn survey(directory: &Path) -> Result<Survivor, StartError> {
 /// Returns [`StoreError::Refused`] if the storage already exists, or another error of the disk.
 pub async fn found(
     directory: &Path,
-    state: State,
+    state: RealmState,
     node: NodeId,
     cluster_address: &str,
-    reached: Reached,
+    reached: LogEnd,
 ) -> Result<(), StoreError> {
     let epoch = state.realm().map_or(0, |realm| realm.epoch);
-    let term = (u64::from(epoch) << TERMS_OF_AN_EPOCH).max(reached.term.saturating_add(1));
+    let term = (u64::from(epoch) << EPOCH_TERM_BITS).max(reached.term.saturating_add(1));
     let last = LogId::new(CommittedLeaderId::new(term, node.0), reached.index.saturating_add(1));
     let info = NodeInfo { cluster_address: cluster_address.to_owned() };
     let members = Membership::new(vec![BTreeSet::from([node.0])], BTreeMap::from([(node.0, info)]));
-    Store::<TypeConfig, Replica>::found(directory, node.0, last, Replica::holding(state), members).await
+    RaftStore::<TypeConfig, Replica>::found(directory, node.0, last, Replica::holding(state), members).await
 }

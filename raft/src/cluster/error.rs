@@ -26,7 +26,7 @@ pub fn coded(error: &StoreError) -> String {
 
 /// Why a node did not start, or could not become a cluster.
 #[derive(Debug, thiserror::Error)]
-pub enum StartError {
+pub enum ClusterStartError {
     /// The configured times do not fit together.
     #[error(transparent)]
     Tuning(#[from] TuningError),

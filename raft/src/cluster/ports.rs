@@ -1,18 +1,18 @@
 //! Implements the domain's interfaces for the cluster, and the gateway for nodes in the perimeter.
 
 use crate::cluster::Cluster;
-use crate::gateway::{Gateway, GatewayError, Repeat};
+use crate::gateway::{Gateway, GatewayError, ResendSafety};
 use crate::member::history::HistorySource;
-use crate::wire::Change;
+use crate::wire::MembershipChange;
 use async_trait::async_trait;
 use passquorum_domain::ports::{
-    ClusterStatus, Consensus, Consistency, LeaderRead, LeaderReads, Membership, MembershipError,
-    ProposeError, ReadError, Removal, UpgradeStatus, Upgrades,
+    ClusterStatus, Consensus, Consistency, LeaderRead, LeaderReads, MembershipAdmin, MembershipError,
+    ProposeError, ReadError, RemovalMode, UpgradeAdmin, UpgradeStatus,
 };
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Command;
-use passquorum_domain::state::outcome::Outcome;
+use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
@@ -23,18 +23,18 @@ use zeroize::Zeroizing;
 
 #[async_trait]
 impl Consensus for Cluster {
-    async fn propose(&self, command: Command) -> Result<Outcome, ProposeError> {
+    async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         self.member.propose(command).await
     }
 
-    async fn read(&self, consistency: Consistency) -> Result<Arc<State>, ReadError> {
+    async fn read(&self, consistency: Consistency) -> Result<Arc<RealmState>, ReadError> {
         match consistency {
             Consistency::Linearizable => self.member.read_linearizable().await,
             Consistency::Local => Ok(self.member.state()),
         }
     }
 
-    fn local(&self) -> Arc<State> {
+    fn local(&self) -> Arc<RealmState> {
         self.member.state()
     }
 
@@ -55,30 +55,30 @@ impl LeaderReads for Cluster {
 }
 
 #[async_trait]
-impl Membership for Cluster {
+impl MembershipAdmin for Cluster {
     async fn promote(&self, node: NodeId, actor: Actor) -> Result<(), MembershipError> {
-        self.member.change(Change::Promote { node, actor }).await.map(drop)
+        self.member.change(MembershipChange::Promote { node, actor }).await.map(drop)
     }
 
-    async fn remove(&self, node: NodeId, removal: Removal, actor: Actor) -> Result<(), MembershipError> {
+    async fn remove(&self, node: NodeId, removal: RemovalMode, actor: Actor) -> Result<(), MembershipError> {
         let change = match removal {
-            Removal::Careful => Change::Remove { node, actor },
-            Removal::Forced => Change::ForceRemove { node, actor },
+            RemovalMode::Safe => MembershipChange::Remove { node, actor },
+            RemovalMode::Forced => MembershipChange::ForceRemove { node, actor },
         };
         self.member.change(change).await.map(drop)
     }
 
     async fn move_node(&self, node: NodeId, to: HostPort, actor: Actor) -> Result<(), MembershipError> {
-        self.member.change(Change::Move { node, to, actor }).await.map(drop)
+        self.member.change(MembershipChange::Move { node, to, actor }).await.map(drop)
     }
 
     async fn transfer_leader(&self, to: Option<NodeId>, actor: Actor) -> Result<NodeId, MembershipError> {
-        self.member.change(Change::Transfer { to, actor }).await
+        self.member.change(MembershipChange::Transfer { to, actor }).await
     }
 }
 
 #[async_trait]
-impl Upgrades for Cluster {
+impl UpgradeAdmin for Cluster {
     async fn upgrade_status(&self) -> Result<UpgradeStatus, MembershipError> {
         self.member.upgrade_status().await
     }
@@ -109,7 +109,7 @@ impl Cluster {
     pub async fn ask_a_voter(
         &self,
         ask: Zeroizing<Vec<u8>>,
-        repeat: Repeat,
+        repeat: ResendSafety,
         is_cut_off: fn(&[u8]) -> bool,
     ) -> Result<Vec<u8>, GatewayError> {
         self.member.dispatcher.ask_a_voter(&self.member.peers, ask, repeat, is_cut_off).await

@@ -3,8 +3,8 @@
 //! node sends its requests over it.
 
 use crate::member::Member;
-use crate::transport::server::{self, Service};
-use passquorum_domain::state::instance::Role;
+use crate::transport::server::{self, PeerService};
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeSet;
 use std::sync::{Arc, Weak};
@@ -13,7 +13,7 @@ use tokio::task::JoinSet;
 use tokio::time::sleep;
 
 /// How often a voter looks for nodes without a connection.
-const ROUND: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
 /// Keeps the connections open as long as the member lives.
 pub(crate) async fn run(member: Weak<Member>) {
@@ -36,7 +36,7 @@ pub(crate) async fn run(member: Weak<Member>) {
                 }
             }
         }
-        sleep(ROUND).await;
+        sleep(POLL_INTERVAL).await;
     }
 }
 
@@ -45,7 +45,7 @@ async fn lend(member: Arc<Member>, node: NodeId, address: String) -> NodeId {
     match member.peers.open(node, &address).await {
         Ok(stream) => {
             tracing::info!(%node, address, "connected to a node in the perimeter; it can now send requests");
-            let ended = server::lend(stream, Arc::clone(&member) as Arc<dyn Service>).await;
+            let ended = server::lend(stream, Arc::clone(&member) as Arc<dyn PeerService>).await;
             tracing::info!(%node, ?ended, "the connection to a node in the perimeter ended");
         }
         Err(error) => tracing::debug!(%node, address, %error, "cannot reach a node in the perimeter"),
@@ -56,13 +56,13 @@ async fn lend(member: Arc<Member>, node: NodeId, address: String) -> NodeId {
 impl Member {
     /// The nodes that this voter connects to, with their addresses.
     fn perimeter(&self) -> Vec<(NodeId, String)> {
-        if self.certified_role != Role::Voter || !self.integrity.serves() {
+        if self.certified_role != NodeRole::Voter || !self.integrity.serves() {
             return Vec::new();
         }
         let state = self.state();
         let perimeter = state
             .instances()
-            .filter(|instance| instance.role == Role::DmzLearner && !instance.is_removed())
+            .filter(|instance| instance.role == NodeRole::DmzLearner && !instance.is_removed())
             .map(|instance| (instance.id, instance.cluster_address.clone()));
         perimeter.collect()
     }

@@ -5,12 +5,13 @@
 
 use crate::cluster::Cluster;
 use crate::member::Member;
-use crate::replication::peer::{Peer, PeerError};
+use crate::replication::peer::{PeerClient, PeerError};
 use crate::transport::client::CallError;
-use crate::transport::frame::Refusal;
-use crate::transport::request::Request;
+use crate::transport::frame::PeerRefusal;
+use crate::transport::request::PeerRequestKind;
 use crate::wire::{
-    Change, Changed, Done, Message, PreVoteRequest, PreVoteResponse, Proposed, SnapshotBegin, SnapshotLength,
+    EmptyMessage, MembershipChange, MembershipResponse, PreVoteRequest, PreVoteResponse, ProposeResponse,
+    SnapshotBegin, SnapshotLength, WireMessage,
 };
 use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse, VoteRequest, VoteResponse};
 use openraft::{SnapshotMeta, Vote};
@@ -21,11 +22,11 @@ use std::fmt::Debug;
 use std::time::Duration;
 
 /// The time limit for an answer.
-const ANSWER: Duration = Duration::from_secs(2);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// What the attacker demands.
 #[derive(Debug, Clone)]
-pub enum Demand {
+pub enum RogueRequest {
     /// A vote in a new term.
     Vote,
     /// That the receiver accepts the attacker as the leader of a new term.
@@ -52,59 +53,65 @@ pub enum Demand {
 
 /// The result of a demand.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Reply {
+pub enum RogueResponse {
     /// The role check refused it.
     Refused,
     /// The role check accepted it, and this was the answer.
     Served(String),
-    Silence,
+    NoResponse,
 }
 
 impl Cluster {
     /// Sends a demand to a peer in the name of this member.
-    pub async fn demand(&self, of: NodeId, demand: Demand) -> Reply {
+    pub async fn demand(&self, of: NodeId, demand: RogueRequest) -> RogueResponse {
         let member = &self.member;
-        let Some(address) = member.address_of(of) else { return Reply::Silence };
+        let Some(address) = member.address_of(of) else { return RogueResponse::NoResponse };
         let peer = member.peer(of, address);
         let term = member.metrics.borrow().current_term + 1;
         let candidate = Vote::new(term, member.node.0);
         let leader = Vote::new_committed(term, member.node.0);
         match demand {
-            Demand::Vote => {
+            RogueRequest::Vote => {
                 let rpc = VoteRequest::new(candidate, member.durable.appended());
-                ask::<_, VoteResponse<u64>>(&peer, Request::Vote, &rpc).await
+                ask::<_, VoteResponse<u64>>(&peer, PeerRequestKind::Vote, &rpc).await
             }
-            Demand::Follow => {
+            RogueRequest::Follow => {
                 let rpc = AppendEntriesRequest {
                     vote: leader,
                     prev_log_id: None,
                     entries: Vec::new(),
                     leader_commit: None,
                 };
-                ask::<_, AppendEntriesResponse<u64>>(&peer, Request::Append, &rpc).await
+                ask::<_, AppendEntriesResponse<u64>>(&peer, PeerRequestKind::Append, &rpc).await
             }
-            Demand::Snapshot => {
+            RogueRequest::Snapshot => {
                 let begin = SnapshotBegin { vote: leader, meta: SnapshotMeta::default(), length: 1 };
-                ask::<_, SnapshotLength>(&peer, Request::SnapshotBegin, &begin).await
+                ask::<_, SnapshotLength>(&peer, PeerRequestKind::SnapshotBegin, &begin).await
             }
-            Demand::PreVote => {
+            RogueRequest::PreVote => {
                 let question = PreVoteRequest { last: member.durable.appended() };
-                ask::<_, PreVoteResponse>(&peer, Request::PreVote, &question).await
+                ask::<_, PreVoteResponse>(&peer, PeerRequestKind::PreVote, &question).await
             }
-            Demand::Elect => ask::<_, Done>(&peer, Request::Elect, &Done).await,
-            Demand::Leave => ask::<_, Done>(&peer, Request::Expel, &Done).await,
-            Demand::Join(node, cluster_address) => {
-                change(&peer, Change::AddLearner { node, cluster_address }).await
+            RogueRequest::Elect => ask::<_, EmptyMessage>(&peer, PeerRequestKind::Elect, &EmptyMessage).await,
+            RogueRequest::Leave => ask::<_, EmptyMessage>(&peer, PeerRequestKind::Expel, &EmptyMessage).await,
+            RogueRequest::Join(node, cluster_address) => {
+                change(&peer, MembershipChange::AddLearner { node, cluster_address }).await
             }
-            Demand::Promote(node) => change(&peer, Change::Promote { node, actor: member.actor() }).await,
-            Demand::Remove(node) => change(&peer, Change::Remove { node, actor: member.actor() }).await,
-            Demand::Lead(node) => {
-                change(&peer, Change::Transfer { to: Some(node), actor: member.actor() }).await
+            RogueRequest::Promote(node) => {
+                change(&peer, MembershipChange::Promote { node, actor: member.actor() }).await
             }
-            Demand::Propose(command) => match peer.ask(Request::Propose, &*command, ANSWER).await {
-                Ok(Proposed::Forbidden) => Reply::Refused,
-                answer => reply(answer),
-            },
+            RogueRequest::Remove(node) => {
+                change(&peer, MembershipChange::Remove { node, actor: member.actor() }).await
+            }
+            RogueRequest::Lead(node) => {
+                change(&peer, MembershipChange::Transfer { to: Some(node), actor: member.actor() }).await
+            }
+            RogueRequest::Propose(command) => {
+                match peer.ask(PeerRequestKind::Propose, &*command, RESPONSE_TIMEOUT).await {
+                    Ok(ProposeResponse::Forbidden) => RogueResponse::Refused,
+                    answer => reply(answer),
+                }
+            }
         }
     }
 }
@@ -115,24 +122,28 @@ impl Member {
     }
 }
 
-async fn change(peer: &Peer, change: Change) -> Reply {
-    ask::<_, Changed>(peer, Request::Membership, &change).await
+async fn change(peer: &PeerClient, change: MembershipChange) -> RogueResponse {
+    ask::<_, MembershipResponse>(peer, PeerRequestKind::Membership, &change).await
 }
 
-async fn ask<Q: Message, A: Message + Debug>(peer: &Peer, request: Request, message: &Q) -> Reply {
-    reply(peer.ask::<Q, A>(request, message, ANSWER).await)
+async fn ask<Q: WireMessage, A: WireMessage + Debug>(
+    peer: &PeerClient,
+    request: PeerRequestKind,
+    message: &Q,
+) -> RogueResponse {
+    reply(peer.ask::<Q, A>(request, message, RESPONSE_TIMEOUT).await)
 }
 
-fn reply<A: Debug>(answer: Result<A, PeerError>) -> Reply {
+fn reply<A: Debug>(answer: Result<A, PeerError>) -> RogueResponse {
     match answer {
-        Ok(answer) => Reply::Served(format!("{answer:?}")),
+        Ok(answer) => RogueResponse::Served(format!("{answer:?}")),
         Err(PeerError::Call(CallError::Refused(
-            Refusal::Forbidden | Refusal::Removed | Refusal::Stranger,
-        ))) => Reply::Refused,
+            PeerRefusal::Forbidden | PeerRefusal::Removed | PeerRefusal::ForeignRealm,
+        ))) => RogueResponse::Refused,
         // The receiver decoded this request before it refused it, so the role check did not stop it.
-        Err(PeerError::Call(CallError::Refused(refusal))) => Reply::Served(refusal.to_string()),
+        Err(PeerError::Call(CallError::Refused(refusal))) => RogueResponse::Served(refusal.to_string()),
         Err(
             PeerError::Call(CallError::NotSent(_) | CallError::Busy | CallError::Lost) | PeerError::Codec(_),
-        ) => Reply::Silence,
+        ) => RogueResponse::NoResponse,
     }
 }

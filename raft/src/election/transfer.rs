@@ -11,8 +11,8 @@
 use crate::member::Member;
 use crate::replication::peer::PeerError;
 use crate::transport::client::CallError;
-use crate::transport::request::Request;
-use crate::wire::Done;
+use crate::transport::request::PeerRequestKind;
+use crate::wire::EmptyMessage;
 use passquorum_domain::ports::MembershipError;
 use passquorum_domain::types::ids::NodeId;
 use std::sync::atomic::Ordering;
@@ -20,23 +20,23 @@ use std::time::Duration;
 use tokio::time::{Instant, sleep, timeout};
 
 /// The time limit for the target to receive the rest of the log.
-const CATCH_UP: Duration = Duration::from_secs(2);
+const CATCH_UP_TIMEOUT: Duration = Duration::from_secs(2);
 /// The pause between two requests to start an election.
-const ELECTION_ROUND: Duration = Duration::from_millis(300);
+const ELECTION_RETRY_DELAY: Duration = Duration::from_millis(300);
 /// How often the target is asked to start an election.
-const ELECTION_ROUNDS: u32 = 5;
+const MAX_ELECTION_ATTEMPTS: u32 = 5;
 
 /// Ends the transfer in every case, even if its caller has gone.
-struct Handover<'a>(&'a Member);
+struct TransferGuard<'a>(&'a Member);
 
-impl<'a> Handover<'a> {
+impl<'a> TransferGuard<'a> {
     fn begin(member: &'a Member) -> Option<Self> {
         let begun = !member.handing_over.swap(true, Ordering::SeqCst);
         begun.then_some(Self(member))
     }
 }
 
-impl Drop for Handover<'_> {
+impl Drop for TransferGuard<'_> {
     fn drop(&mut self) {
         self.0.raft.runtime_config().heartbeat(true);
         self.0.handing_over.store(false, Ordering::SeqCst);
@@ -47,7 +47,7 @@ impl Member {
     pub(crate) async fn hand_over(&self, to: Option<NodeId>) -> Result<NodeId, MembershipError> {
         let target = self.choose(to)?;
         let address = self.address_of(target).ok_or(MembershipError::NoSuchNode(target))?;
-        let Some(_handover) = Handover::begin(self) else {
+        let Some(_handover) = TransferGuard::begin(self) else {
             return Err(MembershipError::Refused("leadership is already being transferred".into()));
         };
         self.wait_for_log(target).await?;
@@ -60,8 +60,15 @@ impl Member {
         // Waits for the end of the lease, but not until other voters miss the leader.
         sleep(self.tuning.lease() + self.tuning.heartbeat / 4).await;
         let peer = self.peer(target, address);
-        for _ in 0..ELECTION_ROUNDS {
-            match peer.ask::<Done, Done>(Request::Elect, &Done, ELECTION_ROUND).await {
+        for _ in 0..MAX_ELECTION_ATTEMPTS {
+            match peer
+                .ask::<EmptyMessage, EmptyMessage>(
+                    PeerRequestKind::Elect,
+                    &EmptyMessage,
+                    ELECTION_RETRY_DELAY,
+                )
+                .await
+            {
                 // Without an immediate heartbeat, another voter would soon become leader. The next regular one is up
                 // to one and a half intervals away.
                 Err(PeerError::Call(CallError::Refused(_))) if to.is_some() => {
@@ -73,9 +80,9 @@ impl Member {
                 Err(error) => {
                     tracing::warn!(node = %target, %error, "the next leader has not started an election yet")
                 }
-                Ok(Done) => {}
+                Ok(EmptyMessage) => {}
             }
-            if let Some(leader) = self.other_leader(ELECTION_ROUND).await {
+            if let Some(leader) = self.other_leader(ELECTION_RETRY_DELAY).await {
                 return Ok(leader);
             }
         }
@@ -111,7 +118,7 @@ impl Member {
             let matched = now.replication.as_ref().and_then(|all| all.get(&target.0)).copied().flatten();
             matched.map(|log| log.index) >= now.last_log_index
         });
-        match timeout(CATCH_UP, complete).await {
+        match timeout(CATCH_UP_TIMEOUT, complete).await {
             Ok(Ok(_)) => Ok(()),
             Ok(Err(_)) => Err(MembershipError::Refused("this node is stopping".into())),
             Err(_) => Err(MembershipError::NotCaughtUp(target)),

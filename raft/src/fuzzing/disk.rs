@@ -1,23 +1,23 @@
 //! Fuzzes the data that a member reads from its disk, and the snapshots from peers.
 
 use super::{enveloped, parts};
-use crate::Store;
+use crate::MemberStore;
 use crate::types::NodeInfo;
 use futures::FutureExt;
 use openraft::storage::{RaftLogStorage, RaftStateMachine};
 use openraft::{RaftLogReader, RaftSnapshotBuilder, SnapshotMeta};
-use passquorum_storage::codec::{self, Kind};
-use passquorum_storage::engine::{Batch, Durability, Engine};
+use passquorum_storage::codec::{self, PayloadKind};
+use passquorum_storage::engine::{Durability, KvEngine, WriteBatch};
 use passquorum_storage::{MemoryDisk, SnapshotBody};
 use sha2::{Digest, Sha256};
 
-const ENTRY: Kind = Kind::new(1, 1);
-const VOTE: Kind = Kind::new(2, 1);
-const PURGED: Kind = Kind::new(3, 1);
-const COMMITTED: Kind = Kind::new(4, 1);
-const META: Kind = Kind::new(6, 1);
-const KEY: Kind = Kind::new(100, 1);
-const CELL: Kind = Kind::new(101, 1);
+const ENTRY_KIND: PayloadKind = PayloadKind::new(1, 1);
+const VOTE_KIND: PayloadKind = PayloadKind::new(2, 1);
+const PURGED_KIND: PayloadKind = PayloadKind::new(3, 1);
+const COMMITTED_KIND: PayloadKind = PayloadKind::new(4, 1);
+const META_KIND: PayloadKind = PayloadKind::new(6, 1);
+const KEY_KIND: PayloadKind = PayloadKind::new(100, 1);
+const CELL_KIND: PayloadKind = PayloadKind::new(101, 1);
 
 /// The disk in memory completes everything at once, so no future ever waits.
 fn now<T>(future: impl Future<Output = T>) -> T {
@@ -34,11 +34,11 @@ pub fn stored_state(data: &[u8]) {
             0 => {
                 let Some((index, payload)) = rest.split_first() else { continue };
                 let key = [b"L".as_slice(), &u64::from(*index).to_be_bytes(), &[0, 0]].concat();
-                (key, enveloped(ENTRY, payload))
+                (key, enveloped(ENTRY_KIND, payload))
             }
-            1 => (b"V".to_vec(), enveloped(VOTE, rest)),
-            2 => (b"P".to_vec(), enveloped(PURGED, rest)),
-            3 => (b"C".to_vec(), enveloped(COMMITTED, rest)),
+            1 => (b"V".to_vec(), enveloped(VOTE_KIND, rest)),
+            2 => (b"P".to_vec(), enveloped(PURGED_KIND, rest)),
+            3 => (b"C".to_vec(), enveloped(COMMITTED_KIND, rest)),
             _ => {
                 let Some((key, value)) = split(rest) else { continue };
                 if key.first().is_none_or(|first| *first == u8::MAX) {
@@ -47,11 +47,11 @@ pub fn stored_state(data: &[u8]) {
                 (key.to_vec(), value.to_vec())
             }
         };
-        let mut batch = Batch::default();
+        let mut batch = WriteBatch::default();
         batch.put(key, value);
         disk.raft.write(batch, Durability::Synced).expect("the disk in memory takes everything");
     }
-    let Ok(Store { mut log, mut state }) = Store::memory(&disk) else { return };
+    let Ok(MemberStore { mut log, mut state }) = MemberStore::memory(&disk) else { return };
     drop(now(log.try_get_log_entries(..)));
     drop(now(log.read_vote()));
     drop(now(log.read_committed()));
@@ -59,7 +59,7 @@ pub fn stored_state(data: &[u8]) {
     let machine = state.subscribe().borrow().machine.state();
     now(async { state.get_snapshot_builder().await.build_snapshot().await }).expect("a state has a snapshot");
     drop((log, state));
-    let again = Store::memory(&disk).expect("what was opened can be opened again");
+    let again = MemberStore::memory(&disk).expect("what was opened can be opened again");
     assert_eq!(again.state.subscribe().borrow().machine.state(), machine);
 }
 
@@ -79,11 +79,13 @@ pub fn snapshots(data: &[u8]) {
         return;
     }
     let mut given = parts(rest);
-    let header = enveloped(META, given.next().unwrap_or_default());
+    let header = enveloped(META_KIND, given.next().unwrap_or_default());
     let mut bytes = [length(&header).as_slice(), &header].concat();
     let mut count = 0_u64;
-    let mut cells: Vec<_> =
-        given.filter_map(split).map(|(key, value)| (enveloped(KEY, key), enveloped(CELL, value))).collect();
+    let mut cells: Vec<_> = given
+        .filter_map(split)
+        .map(|(key, value)| (enveloped(KEY_KIND, key), enveloped(CELL_KIND, value)))
+        .collect();
     if *whole == 1 {
         cells.sort();
     }
@@ -97,7 +99,7 @@ pub fn snapshots(data: &[u8]) {
     bytes.extend_from_slice(&count.to_be_bytes());
     let digest = Sha256::digest(&bytes);
     bytes.extend_from_slice(&digest);
-    let meta: Result<SnapshotMeta<u64, NodeInfo>, _> = codec::decode(META, &header);
+    let meta: Result<SnapshotMeta<u64, NodeInfo>, _> = codec::decode(META_KIND, &header);
     receive(&bytes, &meta.unwrap_or_default());
 }
 
@@ -107,7 +109,7 @@ fn length(bytes: &[u8]) -> [u8; 4] {
 
 fn receive(bytes: &[u8], meta: &SnapshotMeta<u64, NodeInfo>) {
     let disk = MemoryDisk::default();
-    let Store { mut state, log } = Store::memory(&disk).expect("an empty disk opens");
+    let MemberStore { mut state, log } = MemberStore::memory(&disk).expect("an empty disk opens");
     let mut body: Box<SnapshotBody> =
         now(state.begin_receiving_snapshot()).expect("the disk in memory takes everything");
     body.append(0, bytes).expect("the disk in memory takes everything");
@@ -117,7 +119,7 @@ fn receive(bytes: &[u8], meta: &SnapshotMeta<u64, NodeInfo>) {
     let machine = state.subscribe().borrow().machine.state();
     drop((log, state));
     if meta.last_log_id.is_some() {
-        let again = Store::memory(&disk).expect("an installed snapshot opens");
+        let again = MemberStore::memory(&disk).expect("an installed snapshot opens");
         assert_eq!(again.state.subscribe().borrow().machine.state(), machine);
     }
 }

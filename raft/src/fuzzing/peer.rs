@@ -1,16 +1,16 @@
 //! Fuzzes the data that a peer sends: frames, messages and its certificate.
 
 use super::enveloped;
-use crate::transport::frame::{self, Refusal, Tag};
+use crate::transport::frame::{self, FrameTag, PeerRefusal};
 use crate::transport::identity::PeerIdentity;
-use crate::transport::request::{MAX_ANSWER, Request};
+use crate::transport::request::{MAX_RESPONSE_BYTES, PeerRequestKind};
 use crate::types::{NodeInfo, TypeConfig};
 use crate::wire::digests::DigestReport;
-use crate::wire::introduction::{Introduction, Recognition};
+use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
 use crate::wire::{
-    Announcement, Answered, Change, Changed, Done, Message, PreVoteRequest, PreVoteResponse, Proposed,
-    ReadPoint, Renew, RenewalOutcome, Report, SnapshotBegin, SnapshotChunk, SnapshotInstall, SnapshotLength,
-    Supported,
+    AddressAnnouncement, EmptyMessage, GatewayResponse, LeaderReport, LevelResponse, MembershipChange,
+    MembershipResponse, PreVoteRequest, PreVoteResponse, ProposeResponse, ReadIndexResponse, RenewalOutcome,
+    RenewalRequest, SnapshotBegin, SnapshotChunk, SnapshotInstall, SnapshotLength, WireMessage,
 };
 use futures::FutureExt;
 use openraft::raft::{
@@ -18,8 +18,8 @@ use openraft::raft::{
 };
 use openraft::{Entry, LogId, SnapshotMeta, StoredMembership, Vote};
 use passquorum_domain::state::command::Command;
-use passquorum_domain::state::{Cell, CellKey};
-use passquorum_storage::codec::{self, Kind};
+use passquorum_domain::state::{CellKey, StateCell};
+use passquorum_storage::codec::{self, PayloadKind};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -29,45 +29,45 @@ pub fn peer_frames(data: &[u8]) {
     let mut written = Vec::new();
     while let Some(Ok(head)) = frame::read_head(&mut stream).now_or_never() {
         let limit = match head.tag {
-            Tag::Request(request) => request.limit(),
-            Tag::Answer | Tag::Refused | Tag::Welcome => MAX_ANSWER,
+            FrameTag::Request(request) => request.limit(),
+            FrameTag::Response | FrameTag::Refused | FrameTag::Welcome => MAX_RESPONSE_BYTES,
         };
         let Some(Ok(payload)) = frame::read_payload(&mut stream, head, limit).now_or_never() else { return };
         assert!(payload.len() <= limit);
         frame::put(&mut written, head.id, head.tag, &payload);
         assert!(data.starts_with(&written));
         match head.tag {
-            Tag::Request(request) => request_of(request, &payload),
-            Tag::Refused => assert!(Refusal::of(&payload).payload().len() == 1),
-            Tag::Answer | Tag::Welcome => {}
+            FrameTag::Request(request) => request_of(request, &payload),
+            FrameTag::Refused => assert!(PeerRefusal::of(&payload).payload().len() == 1),
+            FrameTag::Response | FrameTag::Welcome => {}
         }
     }
 }
 
 /// Decodes a request like the service does.
-fn request_of(request: Request, payload: &[u8]) {
+fn request_of(request: PeerRequestKind, payload: &[u8]) {
     match request {
-        Request::Append => drop(AppendEntriesRequest::<TypeConfig>::from_peer(payload)),
-        Request::Vote => drop(VoteRequest::<u64>::from_peer(payload)),
-        Request::SnapshotBegin => drop(SnapshotBegin::from_peer(payload)),
-        Request::SnapshotChunk => drop(SnapshotChunk::from_peer(payload)),
-        Request::SnapshotInstall => drop(SnapshotInstall::from_peer(payload)),
-        Request::Membership => drop(Change::from_peer(payload)),
-        Request::Propose => drop(Command::from_peer(payload)),
-        Request::PreVote => drop(PreVoteRequest::from_peer(payload)),
-        Request::Introduce => drop(Introduction::from_peer(payload)),
-        Request::Announce => drop(Announcement::from_peer(payload)),
-        Request::Renew => drop(Renew::from_peer(payload)),
-        Request::Elect
-        | Request::ReadIndex
-        | Request::Report
-        | Request::Digests
-        | Request::Expel
-        | Request::Ping
-        | Request::Lend
-        | Request::Gateway
-        | Request::History
-        | Request::Level => {}
+        PeerRequestKind::Append => drop(AppendEntriesRequest::<TypeConfig>::from_peer(payload)),
+        PeerRequestKind::Vote => drop(VoteRequest::<u64>::from_peer(payload)),
+        PeerRequestKind::SnapshotBegin => drop(SnapshotBegin::from_peer(payload)),
+        PeerRequestKind::SnapshotChunk => drop(SnapshotChunk::from_peer(payload)),
+        PeerRequestKind::SnapshotInstall => drop(SnapshotInstall::from_peer(payload)),
+        PeerRequestKind::Membership => drop(MembershipChange::from_peer(payload)),
+        PeerRequestKind::Propose => drop(Command::from_peer(payload)),
+        PeerRequestKind::PreVote => drop(PreVoteRequest::from_peer(payload)),
+        PeerRequestKind::Introduce => drop(IntroductionRequest::from_peer(payload)),
+        PeerRequestKind::Announce => drop(AddressAnnouncement::from_peer(payload)),
+        PeerRequestKind::Renew => drop(RenewalRequest::from_peer(payload)),
+        PeerRequestKind::Elect
+        | PeerRequestKind::ReadIndex
+        | PeerRequestKind::Report
+        | PeerRequestKind::Digests
+        | PeerRequestKind::Expel
+        | PeerRequestKind::Ping
+        | PeerRequestKind::ReverseStream
+        | PeerRequestKind::Gateway
+        | PeerRequestKind::History
+        | PeerRequestKind::Level => {}
     }
 }
 
@@ -82,7 +82,7 @@ pub fn peer_messages(data: &[u8]) {
         6 => stored::<SnapshotMeta<u64, NodeInfo>>(6, payload),
         7 => stored::<StoredMembership<u64, NodeInfo>>(7, payload),
         100 => stored::<CellKey>(100, payload),
-        101 => stored::<Cell>(101, payload),
+        101 => stored::<StateCell>(101, payload),
         110 => message::<AppendEntriesRequest<TypeConfig>>(payload),
         111 => message::<AppendEntriesResponse<u64>>(payload),
         112 => message::<VoteRequest<u64>>(payload),
@@ -92,37 +92,37 @@ pub fn peer_messages(data: &[u8]) {
         116 => message::<SnapshotChunk>(payload),
         117 => message::<SnapshotInstall>(payload),
         118 => message::<SnapshotResponse<u64>>(payload),
-        119 => message::<Done>(payload),
+        119 => message::<EmptyMessage>(payload),
         120 => message::<Command>(payload),
-        121 => message::<Proposed>(payload),
-        122 => message::<ReadPoint>(payload),
-        123 => message::<Option<Report>>(payload),
-        124 => message::<Change>(payload),
-        125 => message::<Changed>(payload),
+        121 => message::<ProposeResponse>(payload),
+        122 => message::<ReadIndexResponse>(payload),
+        123 => message::<Option<LeaderReport>>(payload),
+        124 => message::<MembershipChange>(payload),
+        125 => message::<MembershipResponse>(payload),
         126 => message::<DigestReport>(payload),
-        128 => message::<Introduction>(payload),
-        129 => message::<Recognition>(payload),
+        128 => message::<IntroductionRequest>(payload),
+        129 => message::<IntroductionResponse>(payload),
         130 => message::<PreVoteRequest>(payload),
         131 => message::<PreVoteResponse>(payload),
-        132 => message::<Announcement>(payload),
-        133 => message::<Renew>(payload),
+        132 => message::<AddressAnnouncement>(payload),
+        133 => message::<RenewalRequest>(payload),
         134 => message::<RenewalOutcome>(payload),
-        135 => message::<Answered>(payload),
-        136 => message::<Supported>(payload),
+        135 => message::<GatewayResponse>(payload),
+        136 => message::<LevelResponse>(payload),
         _ => {}
     }
 }
 
-fn message<T: Message>(payload: &[u8]) {
+fn message<T: WireMessage>(payload: &[u8]) {
     value::<T>(T::KIND, payload);
 }
 
 fn stored<T: Serialize + DeserializeOwned>(id: u16, payload: &[u8]) {
-    value::<T>(Kind::new(id, 1), payload);
+    value::<T>(PayloadKind::new(id, 1), payload);
 }
 
 /// A value that can be decoded must have exactly one encoding.
-fn value<T: Serialize + DeserializeOwned>(kind: Kind, payload: &[u8]) {
+fn value<T: Serialize + DeserializeOwned>(kind: PayloadKind, payload: &[u8]) {
     let Ok(first) = codec::decode::<T>(kind, &enveloped(kind, payload)) else { return };
     let once = codec::encode(kind, &first).expect("what was decoded can be encoded");
     let second: T = codec::decode(kind, &once).expect("what was encoded can be decoded");

@@ -2,12 +2,12 @@
 
 use super::parts;
 use crate::replication::state_machine::Replica;
-use crate::types::Batch;
-use crate::wire::Message;
+use crate::types::CommandBatch;
+use crate::wire::WireMessage;
 use passquorum_domain::state::audit::verify_chain;
 use passquorum_domain::state::command::Command;
 use passquorum_storage::CellsDigest;
-use passquorum_storage::machine::{Machine, Position};
+use passquorum_storage::state_machine::{CommandPosition, StateMachine};
 
 /// Applies each part of the input that decodes to a command. The digest that is updated with each change must equal
 /// the digest of all cells. The cells must restore the state, the audit must stay a chain, and the same commands must
@@ -26,7 +26,7 @@ pub fn commands(data: &[u8]) {
 fn applied(commands: &[Command]) -> Replica {
     let mut replica = Replica::empty();
     for (index, command) in (1..).zip(commands) {
-        let outcomes = replica.apply(Position { term: 1, index }, Batch(vec![command.clone()]));
+        let outcomes = replica.apply(CommandPosition { term: 1, index }, CommandBatch(vec![command.clone()]));
         assert_eq!(outcomes.0.len(), 1);
     }
     replica

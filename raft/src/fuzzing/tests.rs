@@ -3,33 +3,33 @@
 use super::replay::replay;
 use super::*;
 use crate::replication::state_machine::Replica;
-use crate::transport::frame::{self, Refusal, Tag};
+use crate::transport::frame::{self, FrameTag, PeerRefusal};
 use crate::transport::identity::PeerIdentity;
-use crate::transport::request::Request;
-use crate::types::{Batch, NodeInfo, TypeConfig};
-use crate::wire::{Change, Message, Proposed, SnapshotChunk};
+use crate::transport::request::PeerRequestKind;
+use crate::types::{CommandBatch, NodeInfo, TypeConfig};
+use crate::wire::{MembershipChange, ProposeResponse, SnapshotChunk, WireMessage};
 use openraft::raft::{AppendEntriesRequest, VoteRequest};
 use openraft::{
     CommittedLeaderId, Entry, EntryPayload, LogId, Membership, SnapshotMeta, StoredMembership, Vote,
 };
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
-use passquorum_domain::mail::{MailClaim, MailResult};
+use passquorum_domain::email::{EmailClaim, EmailResult};
 use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask, Site};
 use passquorum_domain::state::command::{Action, AdmitNode, Command, CreateRealm, NewNode};
 use passquorum_domain::state::drill::DrillName;
-use passquorum_domain::state::instance::{KeyWrap, Role};
+use passquorum_domain::state::instance::{KeyWrap, NodeRole};
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::state::token::JoinToken;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{
-    AttemptId, JoinTokenId, KeyedHash, MailId, NodeId, RealmId, RequestId, Revision, TicketId,
+    AttemptId, EmailId, JoinTokenId, KeyedHash, NodeId, RealmId, RequestId, Revision, TicketId,
 };
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_storage::machine::Machine;
+use passquorum_storage::state_machine::StateMachine;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use uuid::Uuid;
@@ -60,12 +60,12 @@ fn actions() -> Vec<Action> {
     let attempt = AttemptId(Uuid::from_u128(2));
     let target = AttemptTarget::Source(KeyedHash([3; 32]));
     let ticket = TicketId(Uuid::from_u128(4));
-    let mail = MailId(Uuid::from_u128(5));
+    let mail = EmailId(Uuid::from_u128(5));
     let key = LabelKey::parse("label").unwrap();
     let join = |id| JoinToken {
         id,
         secret,
-        role: Role::Voter,
+        role: NodeRole::Voter,
         expires_at: Timestamp(START + 100_000),
         used_by: None,
     };
@@ -80,7 +80,7 @@ fn actions() -> Vec<Action> {
         })),
         Action::CreateJoinToken(join(token)),
         Action::AdmitNode(Box::new(AdmitNode { token, secret, node: node(), wrap: Some(wrap()) })),
-        Action::SetNodeRole(NodeId(2), Role::SiteLearner),
+        Action::SetNodeRole(NodeId(2), NodeRole::SiteLearner),
         Action::CreateReplacement { token: join(JoinTokenId(Uuid::from_u128(8))), replaces: NodeId(2) },
         Action::MoveNode(NodeId(2), "host:7400".parse().unwrap()),
         Action::BeginRemoval(NodeId(2)),
@@ -124,8 +124,8 @@ fn actions() -> Vec<Action> {
             content: Sealed(Blob::from(&b"sealed"[..])),
             not_after: Timestamp(START + 60_000),
         },
-        Action::ClaimMail { id: mail, claim: MailClaim { term: 1, until: Timestamp(START + 20_000) } },
-        Action::CloseMail { id: mail, result: MailResult::Refused { code: 550 } },
+        Action::ClaimMail { id: mail, claim: EmailClaim { term: 1, until: Timestamp(START + 20_000) } },
+        Action::CloseMail { id: mail, result: EmailResult::Refused { code: 550 } },
     ]
 }
 
@@ -142,7 +142,7 @@ fn some_commands() -> Vec<Command> {
 
 /// The payload in the envelope of a value.
 fn payload(value: &impl Serialize) -> Vec<u8> {
-    let envelope = codec::encode(Kind::new(900, 1), value).unwrap();
+    let envelope = codec::encode(PayloadKind::new(900, 1), value).unwrap();
     codec::open(&envelope).unwrap().1.to_vec()
 }
 
@@ -161,7 +161,7 @@ fn id(index: u64) -> LogId<u64> {
 fn entries() -> Vec<Entry<TypeConfig>> {
     let member = (7, NodeInfo { cluster_address: "host:1".into() });
     let membership = Membership::new(vec![[7].into()], BTreeMap::from([member]));
-    let commands = Batch(some_commands().into_iter().take(2).collect());
+    let commands = CommandBatch(some_commands().into_iter().take(2).collect());
     vec![
         Entry { log_id: id(1), payload: EntryPayload::Membership(membership) },
         Entry { log_id: id(2), payload: EntryPayload::Blank },
@@ -182,7 +182,7 @@ fn meta() -> SnapshotMeta<u64, NodeInfo> {
 /// The payloads of the cells of a small state. Each pair begins with the length of its key.
 fn cells() -> Vec<Vec<u8>> {
     let mut replica = Replica::empty();
-    replica.apply(passquorum_storage::Position { term: 1, index: 1 }, Batch(some_commands()));
+    replica.apply(passquorum_storage::CommandPosition { term: 1, index: 1 }, CommandBatch(some_commands()));
     let inner = |envelope: &[u8]| codec::open(envelope).unwrap().1.to_vec();
     let pair = |(key, cell): (Vec<u8>, Vec<u8>)| {
         let key = inner(&key);
@@ -195,14 +195,14 @@ fn cells() -> Vec<Vec<u8>> {
 fn every_input_of_peer_frames_passes() {
     let mut requests = Vec::new();
     let vote = VoteRequest::<u64>::new(Vote::new(1, 7), Some(id(3)));
-    frame::put(&mut requests, 1, Tag::Request(Request::Vote), &vote.encode().unwrap());
-    frame::put(&mut requests, 2, Tag::Request(Request::Ping), &[]);
+    frame::put(&mut requests, 1, FrameTag::Request(PeerRequestKind::Vote), &vote.encode().unwrap());
+    frame::put(&mut requests, 2, FrameTag::Request(PeerRequestKind::Ping), &[]);
     let command = some_commands().remove(6).encode().unwrap();
-    frame::put(&mut requests, 3, Tag::Request(Request::Propose), &command);
+    frame::put(&mut requests, 3, FrameTag::Request(PeerRequestKind::Propose), &command);
     let mut answers = Vec::new();
-    frame::put(&mut answers, 0, Tag::Welcome, &[]);
-    frame::put(&mut answers, 1, Tag::Refused, &Refusal::Malformed.payload());
-    frame::put(&mut answers, 3, Tag::Answer, &Proposed::NotLeader.encode().unwrap());
+    frame::put(&mut answers, 0, FrameTag::Welcome, &[]);
+    frame::put(&mut answers, 1, FrameTag::Refused, &PeerRefusal::Malformed.payload());
+    frame::put(&mut answers, 3, FrameTag::Response, &ProposeResponse::NotLeader.encode().unwrap());
     replay("peer_frames", peer_frames, vec![("requests", requests), ("answers", answers)]);
 }
 
@@ -214,14 +214,14 @@ fn every_input_of_peer_messages_passes() {
         entries: entries(),
         leader_commit: Some(id(2)),
     };
-    let raise = Change::RaiseLevel { to: FeatureLevel::START.next(), actor: Actor::Realm };
+    let raise = MembershipChange::RaiseLevel { to: FeatureLevel::START.next(), actor: Actor::Realm };
     let chunk = SnapshotChunk { offset: 3, bytes: vec![1, 2, 3].into() };
     let seeds = vec![
         ("append", tagged(110, &payload(&append))),
         ("vote", tagged(112, &payload(&VoteRequest::<u64>::new(Vote::new(1, 7), Some(id(3)))))),
         ("chunk", tagged(116, &payload(&chunk))),
         ("command", tagged(120, &payload(&some_commands()[0]))),
-        ("proposed", tagged(121, &payload(&Proposed::Unknown))),
+        ("proposed", tagged(121, &payload(&ProposeResponse::Unknown))),
         ("change", tagged(124, &payload(&raise))),
         ("supported", tagged(136, &payload(&crate::membership::upgrade::supported()))),
         ("entry", tagged(1, &payload(&entries()[0]))),
@@ -271,7 +271,7 @@ fn every_input_of_identities_passes() {
         realm: RealmId(Uuid::from_u128(1)),
         epoch: 2,
         node: NodeId(7),
-        role: Role::DmzLearner,
+        role: NodeRole::DmzLearner,
     };
     replay("identities", identities, vec![("uri", identity.uri().into_bytes())]);
 }

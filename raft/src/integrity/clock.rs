@@ -9,11 +9,11 @@ use std::time::Duration;
 
 /// A member does not lead if its clock differs from the majority's by more than this. It is half of the tolerance for
 /// the time of a command, so a leader within this limit accepts the commands of every member within it.
-pub(crate) const BOUND: Span = Span::seconds(30);
+pub(crate) const MAX_CLOCK_OFFSET: Span = Span::seconds(30);
 
 /// The result of the last clock comparison.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct ClockStanding {
+pub(crate) struct ClockStatus {
     /// How far this clock is ahead of the median of the other voters, in milliseconds. `None` if no voter answered.
     pub(crate) offset_ms: Option<i64>,
     /// False if the clock differs too much from a majority of the voters that answered.
@@ -22,13 +22,13 @@ pub(crate) struct ClockStanding {
     pub(crate) compared: bool,
 }
 
-impl Default for ClockStanding {
+impl Default for ClockStatus {
     fn default() -> Self {
         Self { offset_ms: None, fit: true, compared: false }
     }
 }
 
-impl ClockStanding {
+impl ClockStatus {
     pub(crate) fn lets_lead(self) -> bool {
         self.fit && self.compared
     }
@@ -46,7 +46,7 @@ impl ClockStanding {
         let middle = ahead.get(ahead.len().saturating_sub(1) / 2..=ahead.len() / 2).unwrap_or_default();
         let offset_ms = middle.iter().copied().min_by_key(|ahead| ahead.unsigned_abs());
         let clocks = ahead.len() + 1;
-        let far = ahead.iter().filter(|ahead| ahead.unsigned_abs() > BOUND.0).count();
+        let far = ahead.iter().filter(|ahead| ahead.unsigned_abs() > MAX_CLOCK_OFFSET.0).count();
         let fit = match far {
             far if far * 2 > clocks => false,
             far if far * 2 < clocks && !ahead.is_empty() => true,
@@ -81,31 +81,31 @@ mod tests {
 
     #[test]
     fn what_was_wrong_stays_wrong_until_enough_clocks_say_otherwise() {
-        let wrong = ClockStanding { fit: false, ..ClockStanding::default() };
+        let wrong = ClockStatus { fit: false, ..ClockStatus::default() };
         assert!(!wrong.after(vec![]).fit && !wrong.after(vec![90_000]).fit);
         assert!(wrong.after(vec![10]).fit && wrong.after(vec![10, 90_000]).fit);
     }
 
     #[test]
     fn nobody_leads_by_a_clock_that_was_never_compared() {
-        let new = ClockStanding::default();
+        let new = ClockStatus::default();
         assert!(!new.lets_lead() && !new.after(vec![]).lets_lead());
         assert!(new.after(vec![10]).lets_lead() && new.after(vec![10]).after(vec![]).lets_lead());
         assert!(!new.after(vec![90_000, 90_000]).lets_lead());
-        assert!(ClockStanding::of_the_only_voter().lets_lead());
+        assert!(ClockStatus::of_the_only_voter().lets_lead());
     }
 
     #[test]
     fn only_who_is_far_from_a_majority_may_not_lead() {
-        let fit = |ahead: &[i64]| ClockStanding::default().after(ahead.to_vec()).fit;
+        let fit = |ahead: &[i64]| ClockStatus::default().after(ahead.to_vec()).fit;
         assert!(fit(&[]) && fit(&[0, 5]) && fit(&[30_000, -30_000]));
         assert!(!fit(&[90_000, 90_010]), "this clock is wrong");
         assert!(fit(&[0, -90_000]), "another clock is wrong");
         assert!(fit(&[90_000]), "with two voters neither clock counts as wrong");
         assert!(!fit(&[-40_000, -40_000, -40_000, 0]) && fit(&[-40_000, -40_000, 0, 0]));
-        assert_eq!(ClockStanding::default().after(vec![7, 90_000, 8]).offset_ms, Some(8));
+        assert_eq!(ClockStatus::default().after(vec![7, 90_000, 8]).offset_ms, Some(8));
         for wrong in [120_000, -120_000] {
-            assert_eq!(ClockStanding::default().after(vec![7, wrong]).offset_ms, Some(7));
+            assert_eq!(ClockStatus::default().after(vec![7, wrong]).offset_ms, Some(7));
         }
     }
 }

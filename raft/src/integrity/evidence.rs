@@ -1,15 +1,15 @@
 //! The evidence of a diverged state, which helps to find the cause.
 
-use crate::integrity::verdict::Finding;
+use crate::integrity::verdict::DigestMismatch;
 use crate::replication::state_machine::Replica;
-use crate::wire::digests::Digests;
+use crate::wire::digests::StateDigests;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_storage::machine::Machine;
+use passquorum_storage::state_machine::StateMachine;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
 #[derive(Debug, Clone)]
-pub struct Evidence {
+pub struct DivergenceEvidence {
     /// The facts for the administrator.
     pub report: EvidenceReport,
     /// The last entries of this member's log, each in its envelope.
@@ -33,16 +33,16 @@ pub struct EvidenceReport {
     pub digests: BTreeMap<u64, BTreeMap<u64, String>>,
 }
 
-impl Evidence {
+impl DivergenceEvidence {
     pub(crate) fn new(
         node: NodeId,
-        finding: &Finding,
+        finding: &DigestMismatch,
         agreed: Option<u64>,
-        said: &BTreeMap<NodeId, Digests>,
+        said: &BTreeMap<NodeId, StateDigests>,
         log: Vec<Vec<u8>>,
         replica: Replica,
     ) -> Self {
-        let points = |digests: &Digests| {
+        let points = |digests: &StateDigests| {
             let all = digests.checkpoints.iter().chain([&digests.tip]);
             all.map(|checkpoint| (checkpoint.index, checkpoint.digest.to_string())).collect()
         };

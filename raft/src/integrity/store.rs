@@ -2,26 +2,26 @@
 //!
 //! Both release the storage when the member stops, so that the next process can use the data directory.
 
-use crate::replication::witness::Witnesses;
+use crate::replication::witness::WitnessTable;
 use crate::types::TypeConfig;
-use crate::wire::Message;
-use crate::wire::incarnation::Incarnations;
+use crate::wire::WireMessage;
+use crate::wire::incarnation::IncarnationHistory;
 use crate::wire::member_list::MemberList;
 use openraft::RaftLogReader;
-use passquorum_storage::codec::Kind;
+use passquorum_storage::codec::PayloadKind;
 use passquorum_storage::log::LogReader;
-use passquorum_storage::{Durability, LogStore, Records, StoreError};
+use passquorum_storage::{Durability, LogStore, MemberRecords, StoreError};
 use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
 
-const STANDING: Kind = Kind::new(140, 1);
-const STANDING_NAME: &str = "standing";
-const INCARNATIONS: Kind = Kind::new(141, 1);
+const EXPULSION_KIND: PayloadKind = PayloadKind::new(140, 1);
+const EXPULSION_NAME: &str = "standing";
+const INCARNATIONS_KIND: PayloadKind = PayloadKind::new(141, 1);
 const INCARNATIONS_NAME: &str = "lives";
-const ROSTER: Kind = Kind::new(143, 1);
-const ROSTER_NAME: &str = "roster";
+const MEMBER_LIST_KIND: PayloadKind = PayloadKind::new(143, 1);
+const MEMBER_LIST_NAME: &str = "roster";
 /// The most entries of the log that are kept as evidence.
-const TAIL: u64 = 2000;
+const MAX_EVIDENCE_ENTRIES: u64 = 2000;
 
 /// Why a member must not start again with its data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,37 +32,38 @@ pub(crate) enum ExpulsionReason {
 }
 
 /// Reads the reason, or `None` if the member may start.
-pub(crate) fn standing(records: &Records) -> Result<Option<ExpulsionReason>, StoreError> {
-    records.read(STANDING, STANDING_NAME)
+pub(crate) fn standing(records: &MemberRecords) -> Result<Option<ExpulsionReason>, StoreError> {
+    records.read(EXPULSION_KIND, EXPULSION_NAME)
 }
 
 /// Starts a new incarnation of this member and stores it durably.
-pub(crate) fn begin_incarnation(records: &Records) -> Result<Incarnations, StoreError> {
-    let mut incarnations: Incarnations = records.read(INCARNATIONS, INCARNATIONS_NAME)?.unwrap_or_default();
+pub(crate) fn begin_incarnation(records: &MemberRecords) -> Result<IncarnationHistory, StoreError> {
+    let mut incarnations: IncarnationHistory =
+        records.read(INCARNATIONS_KIND, INCARNATIONS_NAME)?.unwrap_or_default();
     incarnations.add();
-    records.write(INCARNATIONS, INCARNATIONS_NAME, &incarnations, Durability::Synced)?;
+    records.write(INCARNATIONS_KIND, INCARNATIONS_NAME, &incarnations, Durability::Synced)?;
     Ok(incarnations)
 }
 
-struct Open {
-    records: Records,
+struct StorageHandles {
+    records: MemberRecords,
     log: LogReader<TypeConfig>,
 }
 
 /// The records of a running member.
-pub(crate) struct IntegrityStore(Mutex<Option<Open>>);
+pub(crate) struct IntegrityStore(Mutex<Option<StorageHandles>>);
 
 impl IntegrityStore {
     pub(crate) async fn open(log: &mut LogStore<TypeConfig>) -> Self {
         let records = log.records();
         let log = openraft::storage::RaftLogStorage::get_log_reader(log).await;
-        Self(Mutex::new(Some(Open { records, log })))
+        Self(Mutex::new(Some(StorageHandles { records, log })))
     }
 
     /// Stores durably that this member must not start again.
     pub(crate) async fn condemn(&self, standing: ExpulsionReason) -> Result<(), StoreError> {
         match &*self.0.lock().await {
-            Some(open) => open.records.write(STANDING, STANDING_NAME, &standing, Durability::Synced),
+            Some(open) => open.records.write(EXPULSION_KIND, EXPULSION_NAME, &standing, Durability::Synced),
             None => Err(StoreError::Stopped("the member has stopped".into())),
         }
     }
@@ -71,7 +72,7 @@ impl IntegrityStore {
     /// member's own log may not contain other members.
     pub(crate) async fn keep_roster(&self, told: &MemberList) -> Result<(), StoreError> {
         match &*self.0.lock().await {
-            Some(open) => open.records.write(ROSTER, ROSTER_NAME, told, Durability::Synced),
+            Some(open) => open.records.write(MEMBER_LIST_KIND, MEMBER_LIST_NAME, told, Durability::Synced),
             None => Ok(()),
         }
     }
@@ -79,13 +80,13 @@ impl IntegrityStore {
     /// The stored list of members.
     pub(crate) async fn roster(&self) -> Result<Option<MemberList>, StoreError> {
         match &*self.0.lock().await {
-            Some(open) => open.records.read(ROSTER, ROSTER_NAME),
+            Some(open) => open.records.read(MEMBER_LIST_KIND, MEMBER_LIST_NAME),
             None => Ok(None),
         }
     }
 
     /// Saves new observations about the other members.
-    pub(crate) async fn note(&self, witnesses: &Witnesses) -> Result<(), StoreError> {
+    pub(crate) async fn note(&self, witnesses: &WitnessTable) -> Result<(), StoreError> {
         match &*self.0.lock().await {
             Some(open) => witnesses.save(&open.records),
             None => Ok(()),
@@ -94,7 +95,7 @@ impl IntegrityStore {
 
     /// The last entries of the log after an index, each encoded.
     pub(crate) async fn tail(&self, behind: u64, last: u64) -> Vec<Vec<u8>> {
-        let from = behind.max(last.saturating_sub(TAIL));
+        let from = behind.max(last.saturating_sub(MAX_EVIDENCE_ENTRIES));
         let Some(open) = &mut *self.0.lock().await else { return Vec::new() };
         match open.log.try_get_log_entries(from..=last).await {
             Ok(entries) => {

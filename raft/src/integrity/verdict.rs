@@ -5,12 +5,12 @@
 //! decided at once. Otherwise it is decided only after several rounds, since a voter that is away for a moment could
 //! still give a majority.
 
-use crate::wire::digests::Digests;
+use crate::wire::digests::StateDigests;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::CellsDigest;
 use std::collections::{BTreeMap, BTreeSet};
 
-impl Digests {
+impl StateDigests {
     fn at(&self, index: u64) -> Option<CellsDigest> {
         let mut all = self.checkpoints.iter().chain([&self.tip]);
         all.find(|checkpoint| checkpoint.index == index).map(|checkpoint| checkpoint.digest)
@@ -23,7 +23,7 @@ impl Digests {
 
 /// A difference between this member and the majority.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Finding {
+pub(crate) struct DigestMismatch {
     pub(crate) index: u64,
     pub(crate) ours: CellsDigest,
     pub(crate) theirs: CellsDigest,
@@ -31,7 +31,7 @@ pub(crate) struct Finding {
 
 /// The result of a comparison.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Verdict {
+pub(crate) struct DigestVerdict {
     /// The highest index at which this member agrees with a majority of voters.
     pub(crate) agreed: Option<u64>,
     /// Voters that differ from this member while this member is right.
@@ -39,25 +39,25 @@ pub(crate) struct Verdict {
     /// A difference for which there is no majority yet.
     pub(crate) undecided: Option<u64>,
     /// Set if this member is wrong.
-    pub(crate) wrong: Option<Finding>,
+    pub(crate) wrong: Option<DigestMismatch>,
 }
 
 /// The digests of all members, as one of them knows them.
 pub(crate) struct DigestComparison<'a> {
     pub(crate) own: NodeId,
-    pub(crate) digests: &'a Digests,
+    pub(crate) digests: &'a StateDigests,
     pub(crate) voters: &'a BTreeSet<NodeId>,
     pub(crate) leader: Option<NodeId>,
     /// The digests of the other members.
-    pub(crate) heard: &'a BTreeMap<NodeId, Digests>,
+    pub(crate) heard: &'a BTreeMap<NodeId, StateDigests>,
     /// Whether to decide without the voters that have not answered.
     pub(crate) patience_is_over: bool,
 }
 
 impl DigestComparison<'_> {
     /// Compares this member with the voters at every common index, oldest first.
-    pub(crate) fn judge(&self) -> Verdict {
-        let mut verdict = Verdict::default();
+    pub(crate) fn judge(&self) -> DigestVerdict {
+        let mut verdict = DigestVerdict::default();
         for index in self.digests.indexes() {
             let Some(ours) = self.digests.at(index) else { continue };
             let mut ballots: BTreeMap<NodeId, CellsDigest> = BTreeMap::new();
@@ -82,7 +82,7 @@ impl DigestComparison<'_> {
         index: u64,
         ours: CellsDigest,
         ballots: &BTreeMap<NodeId, CellsDigest>,
-        verdict: &mut Verdict,
+        verdict: &mut DigestVerdict,
     ) {
         let votes = |digest: CellsDigest| ballots.values().filter(|ballot| **ballot == digest).count();
         let is_majority = |digest: &CellsDigest| votes(*digest) * 2 > self.voters.len();
@@ -93,7 +93,7 @@ impl DigestComparison<'_> {
             return;
         }
         if let Some(theirs) = ballots.values().copied().find(is_majority) {
-            verdict.wrong = Some(Finding { index, ours, theirs });
+            verdict.wrong = Some(DigestMismatch { index, ours, theirs });
             return;
         }
         if others().next().is_none() {
@@ -106,7 +106,7 @@ impl DigestComparison<'_> {
                 if theirs == ours {
                     verdict.others_wrong.extend(others());
                 } else {
-                    verdict.wrong = Some(Finding { index, ours, theirs });
+                    verdict.wrong = Some(DigestMismatch { index, ours, theirs });
                 }
             }
             _ => verdict.undecided = verdict.undecided.or(Some(index)),
@@ -117,7 +117,7 @@ impl DigestComparison<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::wire::digests::Checkpoint;
+    use crate::wire::digests::DigestCheckpoint;
 
     fn digest(number: u8) -> CellsDigest {
         let mut digest = CellsDigest::default();
@@ -125,15 +125,15 @@ mod tests {
         digest
     }
 
-    fn says(points: &[(u64, u8)]) -> Digests {
+    fn says(points: &[(u64, u8)]) -> StateDigests {
         let mut checkpoints: Vec<_> =
-            points.iter().map(|(index, n)| Checkpoint { index: *index, digest: digest(*n) }).collect();
+            points.iter().map(|(index, n)| DigestCheckpoint { index: *index, digest: digest(*n) }).collect();
         let tip = checkpoints.pop().unwrap();
-        Digests { scheme: [1; 3], tip, checkpoints }
+        StateDigests { scheme: [1; 3], tip, checkpoints }
     }
 
     /// The verdict of each member that answers, with voters 1 to `voters` and leader 1.
-    fn verdicts(voters: u64, patience_is_over: bool, members: &[(u64, &[(u64, u8)])]) -> Vec<Verdict> {
+    fn verdicts(voters: u64, patience_is_over: bool, members: &[(u64, &[(u64, u8)])]) -> Vec<DigestVerdict> {
         let voters: BTreeSet<_> = (1..=voters).map(NodeId).collect();
         let all: BTreeMap<_, _> =
             members.iter().map(|(node, points)| (NodeId(*node), says(points))).collect();
@@ -154,7 +154,7 @@ mod tests {
         all.keys().map(judge).collect()
     }
 
-    fn wrong(verdicts: &[Verdict]) -> Vec<Option<u64>> {
+    fn wrong(verdicts: &[DigestVerdict]) -> Vec<Option<u64>> {
         verdicts.iter().map(|verdict| verdict.wrong.map(|finding| finding.index)).collect()
     }
 
@@ -216,7 +216,7 @@ mod tests {
     #[test]
     fn digests_that_were_made_in_another_way_are_not_compared() {
         let voters: BTreeSet<_> = [NodeId(1), NodeId(2)].into();
-        let newer = Digests { scheme: [2; 3], ..says(&[(256, 2)]) };
+        let newer = StateDigests { scheme: [2; 3], ..says(&[(256, 2)]) };
         let heard = BTreeMap::from([(NodeId(1), newer)]);
         let court = DigestComparison {
             own: NodeId(2),
@@ -226,6 +226,6 @@ mod tests {
             heard: &heard,
             patience_is_over: true,
         };
-        assert_eq!(court.judge(), Verdict::default());
+        assert_eq!(court.judge(), DigestVerdict::default());
     }
 }

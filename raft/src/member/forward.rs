@@ -4,17 +4,17 @@
 //! "Nothing was done" is reported only if every attempt was either not sent or refused before it reached a log.
 
 use crate::member::size_limits::{has_room, is_full};
-use crate::member::{Lead, Member};
+use crate::member::{LeaderLocation, Member};
 use crate::replication::peer::PeerError;
 use crate::transport::client::CallError;
-use crate::transport::request::{MAX_COMMAND, Request};
-use crate::wire::{Message, Proposed};
+use crate::transport::request::{MAX_COMMAND_BYTES, PeerRequestKind};
+use crate::wire::{ProposeResponse, WireMessage};
 use bytes::Bytes;
 use passquorum_domain::ports::{ProposeError, ReadError};
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::id_owner::OwnerRecord;
-use passquorum_domain::state::instance::Role;
-use passquorum_domain::state::outcome::{Outcome, Rejection};
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::sync::Once;
@@ -27,13 +27,13 @@ const MAX_SKEW: Span = Span::seconds(60);
 /// The commands that a role may commit. Only the leader itself changes the status of a node. A site learner may
 /// commit what users and the helpdesk need, but no tokens, nodes or configuration, which would give somebody rights.
 /// A node in the perimeter commits nothing: voters do the work for its users.
-fn may_propose(role: Role, action: &Action) -> bool {
+fn may_propose(role: NodeRole, action: &Action) -> bool {
     if action.is_leaders_own() {
         return false;
     }
     match role {
-        Role::Voter => true,
-        Role::SiteLearner => matches!(
+        NodeRole::Voter => true,
+        NodeRole::SiteLearner => matches!(
             action,
             Action::CountAttempt { .. }
                 | Action::DecideAttempt { .. }
@@ -76,7 +76,7 @@ fn may_propose(role: Role, action: &Action) -> bool {
                 | Action::RememberClaimedStaff { .. }
                 | Action::MarkHadFactor(_)
         ),
-        Role::DmzLearner => false,
+        NodeRole::DmzLearner => false,
     }
 }
 
@@ -86,12 +86,12 @@ fn distance(a: Timestamp, b: Timestamp) -> Span {
 
 impl Member {
     /// Commits a command, wherever the leader is.
-    pub(crate) async fn propose(&self, command: Command) -> Result<Outcome, ProposeError> {
+    pub(crate) async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         if !self.integrity.serves() {
             return Err(ProposeError::NoQuorum);
         }
         let payload = match command.encode() {
-            Ok(payload) if payload.len() <= MAX_COMMAND => payload,
+            Ok(payload) if payload.len() <= MAX_COMMAND_BYTES => payload,
             _ => return Ok(Err(Rejection::TooLarge)),
         };
         if !may_propose(self.role(), &command.action) {
@@ -102,20 +102,26 @@ impl Member {
         let mut in_doubt = false;
         loop {
             match self.try_once(&command, &payload, deadline).await {
-                Ok(Proposed::Committed(outcome)) => return Ok(outcome),
-                Ok(Proposed::NotLeader | Proposed::NoQuorum) => {}
-                Ok(Proposed::ClockSkew) if !in_doubt => return Err(ProposeError::ClockSkew),
-                Ok(Proposed::Forbidden) if !in_doubt => return Err(self.forbidden()),
-                Ok(Proposed::LevelTooLow(level)) if !in_doubt => {
+                Ok(ProposeResponse::Committed(outcome)) => return Ok(outcome),
+                Ok(ProposeResponse::NotLeader | ProposeResponse::NoQuorum) => {}
+                Ok(ProposeResponse::ClockSkew) if !in_doubt => return Err(ProposeError::ClockSkew),
+                Ok(ProposeResponse::Forbidden) if !in_doubt => return Err(self.forbidden()),
+                Ok(ProposeResponse::LevelTooLow(level)) if !in_doubt => {
                     return Err(ProposeError::LevelTooLow { needs: command.action.needs(), level });
                 }
-                Ok(Proposed::Busy) | Err(PeerError::Call(CallError::Busy)) if !in_doubt => {
+                Ok(ProposeResponse::Busy) | Err(PeerError::Call(CallError::Busy)) if !in_doubt => {
                     return Err(ProposeError::Busy);
                 }
-                Ok(Proposed::ClockSkew | Proposed::Forbidden | Proposed::Busy | Proposed::LevelTooLow(_))
+                Ok(
+                    ProposeResponse::ClockSkew
+                    | ProposeResponse::Forbidden
+                    | ProposeResponse::Busy
+                    | ProposeResponse::LevelTooLow(_),
+                )
                 | Err(PeerError::Call(CallError::Busy)) => return Err(ProposeError::Unknown),
                 Err(PeerError::Call(CallError::NotSent(_) | CallError::Refused(_))) => {}
-                Ok(Proposed::Unknown) | Err(PeerError::Call(CallError::Lost) | PeerError::Codec(_)) => {
+                Ok(ProposeResponse::Unknown)
+                | Err(PeerError::Call(CallError::Lost) | PeerError::Codec(_)) => {
                     in_doubt = true;
                 }
             }
@@ -150,55 +156,65 @@ impl Member {
         command: &Command,
         payload: &Bytes,
         deadline: Instant,
-    ) -> Result<Proposed, PeerError> {
+    ) -> Result<ProposeResponse, PeerError> {
         match self.lead() {
-            Lead::Here => Ok(self.propose_here(command.clone(), payload.len(), deadline).await),
-            Lead::Nowhere => Ok(Proposed::NotLeader),
-            Lead::At { node, address } => {
+            LeaderLocation::Local => Ok(self.propose_here(command.clone(), payload.len(), deadline).await),
+            LeaderLocation::Unknown => Ok(ProposeResponse::NotLeader),
+            LeaderLocation::Remote { node, address } => {
                 let within = deadline.saturating_duration_since(Instant::now()).max(Duration::from_millis(1));
-                let answer =
-                    self.peers.call(node, &address, Request::Propose, payload.clone(), within).await?;
-                Ok(Proposed::decode(&answer)?)
+                let answer = self
+                    .peers
+                    .call(node, &address, PeerRequestKind::Propose, payload.clone(), within)
+                    .await?;
+                Ok(ProposeResponse::decode(&answer)?)
             }
         }
     }
 
     /// Commits a proposal that a peer has forwarded.
-    pub(crate) async fn propose_for(&self, role: Role, command: Command, size: usize) -> Proposed {
+    pub(crate) async fn propose_for(&self, role: NodeRole, command: Command, size: usize) -> ProposeResponse {
         if !may_propose(role, &command.action) {
-            return Proposed::Forbidden;
+            return ProposeResponse::Forbidden;
         }
         self.propose_here(command, size, Instant::now() + self.tuning.patience).await
     }
 
-    pub(crate) async fn propose_here(&self, command: Command, size: usize, deadline: Instant) -> Proposed {
+    pub(crate) async fn propose_here(
+        &self,
+        command: Command,
+        size: usize,
+        deadline: Instant,
+    ) -> ProposeResponse {
         if !self.leads() {
-            return Proposed::NotLeader;
+            return ProposeResponse::NotLeader;
         }
         if !self.has_quorum() {
-            return Proposed::NoQuorum;
+            return ProposeResponse::NoQuorum;
         }
         if distance(command.at, self.clock.now()) > MAX_SKEW {
-            return Proposed::ClockSkew;
+            return ProposeResponse::ClockSkew;
         }
         let state = self.state();
         if command.action.needs() > state.level() {
-            return Proposed::LevelTooLow(state.level());
+            return ProposeResponse::LevelTooLow(state.level());
         }
         if !has_room(&state, &command.action) {
-            return Proposed::Committed(Err(Rejection::TooLarge));
+            return ProposeResponse::Committed(Err(Rejection::TooLarge));
         }
         let state_bytes = self.published.borrow().machine.bytes();
         if is_full(&state, state_bytes, &command.action) {
             // Users can cause any number of these refusals.
-            static LOGGED: Once = Once::new();
+            static LOG_ONCE: Once = Once::new();
             let code = ErrorCode::RealmFull;
-            LOGGED.call_once(|| tracing::error!(%code, state_bytes, "{} {}", code.meaning(), code.remedy()));
-            return Proposed::Committed(Err(Rejection::RealmFull));
+            LOG_ONCE
+                .call_once(|| tracing::error!(%code, state_bytes, "{} {}", code.meaning(), code.remedy()));
+            return ProposeResponse::Committed(Err(Rejection::RealmFull));
         }
         drop(state);
         let _admits = if matches!(command.action, Action::AdmitNode(_)) {
-            let Ok(admits) = timeout_at(deadline, self.admitting.read()).await else { return Proposed::Busy };
+            let Ok(admits) = timeout_at(deadline, self.admitting.read()).await else {
+                return ProposeResponse::Busy;
+            };
             Some(admits)
         } else {
             None
@@ -207,7 +223,7 @@ impl Member {
             Err(nothing_done) => nothing_done,
             Ok(answer) => match timeout_at(deadline, answer).await {
                 Ok(Ok(proposed)) => proposed,
-                Ok(Err(_)) | Err(_) => Proposed::Unknown,
+                Ok(Err(_)) | Err(_) => ProposeResponse::Unknown,
             },
         }
     }
@@ -231,7 +247,7 @@ mod tests {
     use std::collections::BTreeSet;
     use uuid::Uuid;
 
-    const ROLES: [Role; 3] = [Role::Voter, Role::SiteLearner, Role::DmzLearner];
+    const ROLES: [NodeRole; 3] = [NodeRole::Voter, NodeRole::SiteLearner, NodeRole::DmzLearner];
     const HASH: KeyedHash = KeyedHash([0; 32]);
 
     fn may(action: &Action) -> [bool; 3] {
@@ -282,7 +298,7 @@ mod tests {
         let token = JoinToken {
             id: JoinTokenId(Uuid::nil()),
             secret: HASH,
-            role: Role::Voter,
+            role: NodeRole::Voter,
             expires_at: Timestamp(1),
             used_by: None,
         };
@@ -315,7 +331,7 @@ mod tests {
         for action in [
             Action::BeginRemoval(NodeId(1)),
             Action::RemoveNode(NodeId(1)),
-            Action::SetNodeRole(NodeId(1), Role::Voter),
+            Action::SetNodeRole(NodeId(1), NodeRole::Voter),
             Action::MoveNode(NodeId(1), "host:7400".parse().unwrap()),
             Action::RaiseLevel {
                 from: FeatureLevel::START,

@@ -1,15 +1,15 @@
 //! Lets a node that holds keys copy a voter's history. The cluster carries questions and answers as bytes.
 
 use crate::member::Member;
-use crate::transport::frame::Refusal;
-use crate::transport::request::Request;
+use crate::transport::frame::PeerRefusal;
+use crate::transport::request::PeerRequestKind;
 use async_trait::async_trait;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use std::time::Duration;
 
 /// The time limit for one answer.
-const ANSWER: Duration = Duration::from_secs(5);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Answers peers from this node's history.
 #[async_trait]
@@ -29,12 +29,15 @@ impl Member {
 
     pub(crate) async fn ask_history(&self, voter: NodeId, question: Vec<u8>) -> Option<Vec<u8>> {
         let address = self.address_of(voter)?;
-        let answer = self.peers.call(voter, &address, Request::History, question.into(), ANSWER).await;
+        let answer = self
+            .peers
+            .call(voter, &address, PeerRequestKind::History, question.into(), RESPONSE_TIMEOUT)
+            .await;
         answer.inspect_err(|error| tracing::debug!(%voter, %error, "a voter sent no history")).ok()
     }
 
-    pub(crate) async fn serve_history(&self, question: &[u8]) -> Result<Vec<u8>, Refusal> {
-        let source = self.history.get().ok_or(Refusal::NotRunning)?;
-        source.answer(question).await.ok_or(Refusal::NotRunning)
+    pub(crate) async fn serve_history(&self, question: &[u8]) -> Result<Vec<u8>, PeerRefusal> {
+        let source = self.history.get().ok_or(PeerRefusal::NotRunning)?;
+        source.answer(question).await.ok_or(PeerRefusal::NotRunning)
     }
 }

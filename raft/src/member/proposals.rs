@@ -8,9 +8,9 @@
 
 use crate::member::Member;
 use crate::transport::refuse::refuse;
-use crate::types::Batch;
-use crate::wire::Proposed;
-use passquorum_domain::rate_limit::{Limit, Refusals};
+use crate::types::CommandBatch;
+use crate::wire::ProposeResponse;
+use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
 use passquorum_domain::state::command::Command;
 use std::sync::{Arc, Weak};
 use tokio::sync::mpsc::error::TrySendError;
@@ -18,68 +18,68 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot};
 use tokio::time::timeout;
 
 /// The most commands in one entry.
-const COMMANDS: usize = 256;
+const MAX_BATCH_COMMANDS: usize = 256;
 /// An entry is full when its commands have this many encoded bytes. The last command may exceed the limit.
-const BYTES: usize = 512 * 1024;
+const MAX_BATCH_BYTES: usize = 512 * 1024;
 /// The most entries at the same time: one is being written to the disks while the next one is being prepared.
-const UNDER_WAY: usize = 2;
+const MAX_IN_FLIGHT: usize = 2;
 /// The most commands that wait for an entry: sixteen full entries, which a healthy leader writes within half a
 /// second.
-const WAITING: usize = 16 * COMMANDS;
+const MAX_QUEUED_COMMANDS: usize = 16 * MAX_BATCH_COMMANDS;
 /// The most encoded bytes of commands that wait for an entry.
-const WAITING_BYTES: usize = 32 * 1024 * 1024;
+const MAX_QUEUED_BYTES: usize = 32 * 1024 * 1024;
 
-struct Waiter {
+struct PendingProposal {
     command: Command,
     size: usize,
-    answer: oneshot::Sender<Proposed>,
+    answer: oneshot::Sender<ProposeResponse>,
     /// Held while the command waits.
     room: OwnedSemaphorePermit,
 }
 
 /// The end of the queue where a leader's proposals are added.
-pub(crate) struct Proposals {
-    waiters: mpsc::Sender<Waiter>,
+pub(crate) struct ProposalQueue {
+    waiters: mpsc::Sender<PendingProposal>,
     room: Arc<Semaphore>,
-    refusals: Arc<Refusals>,
+    refusals: Arc<RefusalCounters>,
 }
 
 /// The end of the queue where entries are made.
-pub(crate) struct Entries(mpsc::Receiver<Waiter>);
+pub(crate) struct ProposalBatcher(mpsc::Receiver<PendingProposal>);
 
-pub(crate) fn queue(refusals: Arc<Refusals>) -> (Proposals, Entries) {
-    let (waiters, entries) = mpsc::channel(WAITING);
-    let room = Arc::new(Semaphore::new(WAITING_BYTES));
-    (Proposals { waiters, room, refusals }, Entries(entries))
+pub(crate) fn queue(refusals: Arc<RefusalCounters>) -> (ProposalQueue, ProposalBatcher) {
+    let (waiters, entries) = mpsc::channel(MAX_QUEUED_COMMANDS);
+    let room = Arc::new(Semaphore::new(MAX_QUEUED_BYTES));
+    (ProposalQueue { waiters, room, refusals }, ProposalBatcher(entries))
 }
 
-impl Proposals {
+impl ProposalQueue {
     /// Queues a command with this encoded size, or returns why not. If the outcome is unknown, the sender of the
     /// answer is dropped.
     pub(crate) fn push(
         &self,
         command: Command,
         size: usize,
-    ) -> Result<oneshot::Receiver<Proposed>, Proposed> {
+    ) -> Result<oneshot::Receiver<ProposeResponse>, ProposeResponse> {
         let busy = || {
-            refuse(&self.refusals, Limit::Proposals);
-            Proposed::Busy
+            refuse(&self.refusals, LimitKind::Proposals);
+            ProposeResponse::Busy
         };
         let bytes = u32::try_from(size).map_err(|_| busy())?;
         let room = Arc::clone(&self.room).try_acquire_many_owned(bytes).map_err(|_| busy())?;
         let (answer, receiver) = oneshot::channel();
-        match self.waiters.try_send(Waiter { command, size, answer, room }) {
+        match self.waiters.try_send(PendingProposal { command, size, answer, room }) {
             Ok(()) => Ok(receiver),
             Err(TrySendError::Full(_)) => Err(busy()),
-            Err(TrySendError::Closed(_)) => Err(Proposed::NotLeader),
+            Err(TrySendError::Closed(_)) => Err(ProposeResponse::NotLeader),
         }
     }
 }
 
-impl Entries {
+impl ProposalBatcher {
     /// Writes entries as long as the member lives.
     pub(crate) async fn run(mut self, member: Weak<Member>) {
-        let under_way = Arc::new(Semaphore::new(UNDER_WAY));
+        let under_way = Arc::new(Semaphore::new(MAX_IN_FLIGHT));
         loop {
             let Ok(permit) = Arc::clone(&under_way).acquire_owned().await else { return };
             let Some(first) = self.0.recv().await else { return };
@@ -88,13 +88,13 @@ impl Entries {
             let mut answers = Vec::new();
             let mut bytes = 0;
             let mut next = Some(first);
-            while let Some(Waiter { command, size, answer, room: _room }) = next {
+            while let Some(PendingProposal { command, size, answer, room: _room }) = next {
                 if !answer.is_closed() {
                     bytes += size;
                     commands.push(command);
                     answers.push(answer);
                 }
-                let room = commands.len() < COMMANDS && bytes < BYTES;
+                let room = commands.len() < MAX_BATCH_COMMANDS && bytes < MAX_BATCH_BYTES;
                 next = if room { self.0.try_recv().ok() } else { None };
             }
             if commands.is_empty() {
@@ -108,16 +108,16 @@ impl Entries {
     }
 }
 
-async fn write(member: &Member, commands: Vec<Command>, answers: Vec<oneshot::Sender<Proposed>>) {
-    let nothing_done = |answers: Vec<oneshot::Sender<Proposed>>| {
+async fn write(member: &Member, commands: Vec<Command>, answers: Vec<oneshot::Sender<ProposeResponse>>) {
+    let nothing_done = |answers: Vec<oneshot::Sender<ProposeResponse>>| {
         for answer in answers {
-            answer.send(Proposed::NotLeader).ok();
+            answer.send(ProposeResponse::NotLeader).ok();
         }
     };
     if !member.leads() {
         return nothing_done(answers);
     }
-    let Ok(written) = member.raft.client_write_ff(Batch(commands)).await else {
+    let Ok(written) = member.raft.client_write_ff(CommandBatch(commands)).await else {
         // Raft accepts no more messages, so it did not receive this one.
         return nothing_done(answers);
     };
@@ -126,7 +126,7 @@ async fn write(member: &Member, commands: Vec<Command>, answers: Vec<oneshot::Se
     // that a new leader cut from this log may still be in another log and be committed later.
     if let Ok(Ok(Ok(written))) = timeout(member.tuning.patience, written).await {
         for (answer, outcome) in answers.into_iter().zip(written.data.0) {
-            answer.send(Proposed::Committed(outcome)).ok();
+            answer.send(ProposeResponse::Committed(outcome)).ok();
         }
     }
 }
@@ -148,33 +148,33 @@ mod tests {
 
     #[test]
     fn a_queue_that_nobody_empties_refuses_what_has_no_room_and_takes_it_again_later() {
-        let refusals = Refusals::new(Arc::new(Hand::default()));
+        let refusals = RefusalCounters::new(Arc::new(Hand::default()));
         let (proposals, mut entries) = queue(Arc::clone(&refusals));
-        for _ in 0..WAITING {
+        for _ in 0..MAX_QUEUED_COMMANDS {
             assert!(proposals.push(command(), 1).is_ok());
         }
-        assert_eq!(proposals.push(command(), 1).err(), Some(Proposed::Busy));
-        assert_eq!(refusals.count(Limit::Proposals), 1);
+        assert_eq!(proposals.push(command(), 1).err(), Some(ProposeResponse::Busy));
+        assert_eq!(refusals.count(LimitKind::Proposals), 1);
         drop(entries.0.try_recv().unwrap());
         assert!(proposals.push(command(), 1).is_ok());
     }
 
     #[test]
     fn a_few_large_commands_fill_the_queue_too() {
-        let (proposals, mut entries) = queue(Refusals::new(Arc::new(Hand::default())));
-        let large = WAITING_BYTES / 4;
+        let (proposals, mut entries) = queue(RefusalCounters::new(Arc::new(Hand::default())));
+        let large = MAX_QUEUED_BYTES / 4;
         for _ in 0..4 {
             assert!(proposals.push(command(), large).is_ok());
         }
-        assert_eq!(proposals.push(command(), 1).err(), Some(Proposed::Busy));
+        assert_eq!(proposals.push(command(), 1).err(), Some(ProposeResponse::Busy));
         drop(entries.0.try_recv().unwrap());
         assert!(proposals.push(command(), large).is_ok());
     }
 
     #[test]
     fn a_queue_whose_member_is_gone_did_nothing() {
-        let (proposals, entries) = queue(Refusals::new(Arc::new(Hand::default())));
+        let (proposals, entries) = queue(RefusalCounters::new(Arc::new(Hand::default())));
         drop(entries);
-        assert_eq!(proposals.push(command(), 1).err(), Some(Proposed::NotLeader));
+        assert_eq!(proposals.push(command(), 1).err(), Some(ProposeResponse::NotLeader));
     }
 }

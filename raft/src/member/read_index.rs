@@ -2,17 +2,17 @@
 //! has applied that entry. All waiting readers share one round, so the cost depends on the number of rounds and not
 //! of reads. The number of waiting readers is limited; further ones are refused at once.
 
-use crate::member::{Lead, Member};
-use crate::planted::{self, Plant};
+use crate::member::{LeaderLocation, Member};
+use crate::planted::{self, RaftBug};
 use crate::replication::state_machine::Replica;
 use crate::transport::refuse::refuse;
-use crate::transport::request::Request;
+use crate::transport::request::PeerRequestKind;
 use crate::types::TypeConfig;
-use crate::wire::{Done, ReadPoint};
+use crate::wire::{EmptyMessage, ReadIndexResponse};
 use passquorum_domain::ports::{LeaderRead, ReadError};
-use passquorum_domain::rate_limit::{Limit, Refusals};
-use passquorum_domain::state::State;
-use passquorum_storage::Published;
+use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
+use passquorum_domain::state::RealmState;
+use passquorum_storage::PublishedState;
 use std::sync::{Arc, Weak};
 use std::time::Duration;
 use tokio::sync::mpsc::error::TrySendError;
@@ -20,34 +20,34 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, timeout, timeout_at};
 
 /// The time limit for one round to the leader before the next attempt.
-const ROUND: Duration = Duration::from_secs(1);
+const ROUND_TIMEOUT: Duration = Duration::from_secs(1);
 /// The most readers that wait for a round.
-const WAITING: usize = 8192;
+const MAX_QUEUED_READS: usize = 8192;
 
-type Waiter = oneshot::Sender<Result<Option<u64>, ReadError>>;
+type PendingRead = oneshot::Sender<Result<Option<u64>, ReadError>>;
 
 /// Where readers wait for the next round.
-pub(crate) struct ReadGate {
-    waiters: mpsc::Sender<Waiter>,
-    refusals: Arc<Refusals>,
+pub(crate) struct ReadQueue {
+    waiters: mpsc::Sender<PendingRead>,
+    refusals: Arc<RefusalCounters>,
 }
 
 /// The end of the queue where rounds are run.
-pub(crate) struct ReadRounds(mpsc::Receiver<Waiter>);
+pub(crate) struct ReadBatcher(mpsc::Receiver<PendingRead>);
 
-pub(crate) fn gate(refusals: Arc<Refusals>) -> (ReadGate, ReadRounds) {
-    let (waiters, rounds) = mpsc::channel(WAITING);
-    (ReadGate { waiters, refusals }, ReadRounds(rounds))
+pub(crate) fn gate(refusals: Arc<RefusalCounters>) -> (ReadQueue, ReadBatcher) {
+    let (waiters, rounds) = mpsc::channel(MAX_QUEUED_READS);
+    (ReadQueue { waiters, refusals }, ReadBatcher(rounds))
 }
 
-impl ReadGate {
+impl ReadQueue {
     /// Waits for the next round together with other readers.
     fn enter(&self) -> Result<oneshot::Receiver<Result<Option<u64>, ReadError>>, ReadError> {
         let (waiter, point) = oneshot::channel();
         match self.waiters.try_send(waiter) {
             Ok(()) => Ok(point),
             Err(TrySendError::Full(_)) => {
-                refuse(&self.refusals, Limit::Reads);
+                refuse(&self.refusals, LimitKind::Reads);
                 Err(ReadError::Busy)
             }
             Err(TrySendError::Closed(_)) => Err(ReadError::NoQuorum),
@@ -55,7 +55,7 @@ impl ReadGate {
     }
 }
 
-impl ReadRounds {
+impl ReadBatcher {
     /// Runs rounds as long as the member lives. A reader that arrives during a round waits for the next one, because
     /// the round may have started before a write that the reader must see.
     pub(crate) async fn run(mut self, member: Weak<Member>) {
@@ -80,7 +80,7 @@ impl ReadRounds {
 
 impl Member {
     /// The state with everything that was acknowledged before this call.
-    pub(crate) async fn read_linearizable(&self) -> Result<Arc<State>, ReadError> {
+    pub(crate) async fn read_linearizable(&self) -> Result<Arc<RealmState>, ReadError> {
         Ok(self.read_current().await?.machine.state())
     }
 
@@ -96,7 +96,7 @@ impl Member {
         }
     }
 
-    async fn read_current(&self) -> Result<Arc<Published<TypeConfig, Replica>>, ReadError> {
+    async fn read_current(&self) -> Result<Arc<PublishedState<TypeConfig, Replica>>, ReadError> {
         // A node in the perimeter sends whole steps to voters and never decides anything itself.
         if !self.integrity.serves() || !self.role().holds_keys() {
             return Err(ReadError::NoQuorum);
@@ -113,7 +113,7 @@ impl Member {
 
     async fn find_read_point(&self, deadline: Instant) -> Result<Option<u64>, ReadError> {
         loop {
-            if let ReadPoint::At(index) = self.ask_read_point().await {
+            if let ReadIndexResponse::At(index) = self.ask_read_point().await {
                 return Ok(index);
             }
             if !self.wait_to_retry(deadline).await {
@@ -122,47 +122,50 @@ impl Member {
         }
     }
 
-    async fn ask_read_point(&self) -> ReadPoint {
+    async fn ask_read_point(&self) -> ReadIndexResponse {
         match self.lead() {
-            Lead::Here => self.read_point_here().await,
-            Lead::Nowhere => ReadPoint::NotHere,
-            Lead::At { node, address } => {
-                let answer = self.peer(node, address).ask(Request::ReadIndex, &Done, ROUND).await;
-                answer.unwrap_or(ReadPoint::NotHere)
+            LeaderLocation::Local => self.read_point_here().await,
+            LeaderLocation::Unknown => ReadIndexResponse::NotHere,
+            LeaderLocation::Remote { node, address } => {
+                let answer = self
+                    .peer(node, address)
+                    .ask(PeerRequestKind::ReadIndex, &EmptyMessage, ROUND_TIMEOUT)
+                    .await;
+                answer.unwrap_or(ReadIndexResponse::NotHere)
             }
         }
     }
 
     /// Answers a peer's request for a read index. It shares the rounds of this node's own readers.
-    pub(crate) async fn read_point_for_peer(&self) -> ReadPoint {
+    pub(crate) async fn read_point_for_peer(&self) -> ReadIndexResponse {
         if !self.leads() {
-            return ReadPoint::NotHere;
+            return ReadIndexResponse::NotHere;
         }
-        let Ok(point) = self.reads.enter() else { return ReadPoint::NotHere };
-        match timeout(ROUND, point).await {
-            Ok(Ok(Ok(index))) => ReadPoint::At(index),
-            _ => ReadPoint::NotHere,
+        let Ok(point) = self.reads.enter() else { return ReadIndexResponse::NotHere };
+        match timeout(ROUND_TIMEOUT, point).await {
+            Ok(Ok(Ok(index))) => ReadIndexResponse::At(index),
+            _ => ReadIndexResponse::NotHere,
         }
     }
 
-    async fn read_point_here(&self) -> ReadPoint {
+    async fn read_point_here(&self) -> ReadIndexResponse {
         if !self.leads() {
-            return ReadPoint::NotHere;
+            return ReadIndexResponse::NotHere;
         }
-        if planted::on(Plant::ReadWithoutReadIndex) {
-            return ReadPoint::At(self.published.borrow().last_applied.map(|id| id.index));
+        if planted::on(RaftBug::ReadWithoutReadIndex) {
+            return ReadIndexResponse::At(self.published.borrow().last_applied.map(|id| id.index));
         }
         // To the followers a round counts as contact with the leader. A leader that stopped its heartbeats because of
         // its disk must not renew that contact only because clients read. The quorum that is checked here is not
         // renewed by rounds.
         if !self.has_quorum() {
-            return ReadPoint::NotHere;
+            return ReadIndexResponse::NotHere;
         }
         match self.raft.get_read_log_id().await {
-            Ok((read, _applied)) => ReadPoint::At(read.map(|id| id.index)),
+            Ok((read, _applied)) => ReadIndexResponse::At(read.map(|id| id.index)),
             Err(error) => {
                 tracing::debug!(%error, "leadership could not be confirmed for a read");
-                ReadPoint::NotHere
+                ReadIndexResponse::NotHere
             }
         }
     }
@@ -175,11 +178,11 @@ mod tests {
 
     #[test]
     fn a_gate_that_nobody_opens_refuses_one_reader_too_many() {
-        let refusals = Refusals::new(Arc::new(Hand::default()));
+        let refusals = RefusalCounters::new(Arc::new(Hand::default()));
         let (gate, mut rounds) = gate(Arc::clone(&refusals));
-        let waiting: Vec<_> = (0..WAITING).map(|_| gate.enter().unwrap()).collect();
+        let waiting: Vec<_> = (0..MAX_QUEUED_READS).map(|_| gate.enter().unwrap()).collect();
         assert_eq!(gate.enter().err(), Some(ReadError::Busy));
-        assert_eq!(refusals.count(Limit::Reads), 1);
+        assert_eq!(refusals.count(LimitKind::Reads), 1);
         drop(rounds.0.try_recv().unwrap());
         assert!(gate.enter().is_ok());
         drop(waiting);

@@ -2,34 +2,34 @@
 //!
 //! A change that does not make the state larger is always accepted. Otherwise nobody could free space again.
 
-use crate::replication::snapshot_stream::MAX_STATE;
+use crate::replication::snapshot_stream::MAX_STATE_BYTES;
 use crate::replication::state_machine::cell_size;
-use crate::transport::request::MAX_COMMAND;
+use crate::transport::request::MAX_COMMAND_BYTES;
 use passquorum_domain::authentication::credential::CredentialChange;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::label::{Label, LabelKey};
-use passquorum_domain::state::{Cell, State};
+use passquorum_domain::state::{RealmState, StateCell};
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::document::Document;
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use std::sync::Arc;
 
 /// The largest configuration. A rollback, or applying a tree, sends the whole configuration in one command.
-const MAX_CONFIG: usize = MAX_COMMAND - 64 * 1024;
+const MAX_CONFIG_BYTES: usize = MAX_COMMAND_BYTES - 64 * 1024;
 /// The largest size of all labels: half of the largest snapshot that the first two releases accept.
-const MAX_LABELS: usize = 512 * 1024 * 1024;
+const MAX_TOTAL_LABEL_BYTES: usize = 512 * 1024 * 1024;
 
 /// Whether the state may grow by what this action adds.
-pub(crate) fn has_room(state: &State, action: &Action) -> bool {
+pub(crate) fn has_room(state: &RealmState, action: &Action) -> bool {
     match action {
-        Action::ChangeConfig { change, .. } | Action::EditConfig { change: Document(change), .. } => {
+        Action::ChangeConfig { change, .. } | Action::EditConfig { change: JsonDocument(change), .. } => {
             config_has_room(state, change)
         }
         Action::PutLabel { key, value, .. } => {
-            state.label_bytes() + Label::size(key, value) <= MAX_LABELS || {
+            state.label_bytes() + Label::size(key, value) <= MAX_TOTAL_LABEL_BYTES || {
                 let growth = label_growth(state, key, value);
-                growth == 0 || state.label_bytes() + growth <= MAX_LABELS
+                growth == 0 || state.label_bytes() + growth <= MAX_TOTAL_LABEL_BYTES
             }
         }
         _ => true,
@@ -38,9 +38,9 @@ pub(crate) fn has_room(state: &State, action: &Action) -> bool {
 
 /// Whether a state of this encoded size is too large for what the action adds. Earlier passwords and counters are always accepted:
 /// without them a rule would be silently off.
-pub(crate) fn is_full(state: &State, state_bytes: u64, action: &Action) -> bool {
+pub(crate) fn is_full(state: &RealmState, state_bytes: u64, action: &Action) -> bool {
     // The release before does not know the refusal.
-    if state_bytes < MAX_STATE || state.level() < FeatureLevel::EIGHTH {
+    if state_bytes < MAX_STATE_BYTES || state.level() < FeatureLevel::EIGHTH {
         return false;
     }
     match action {
@@ -54,11 +54,11 @@ pub(crate) fn is_full(state: &State, state_bytes: u64, action: &Action) -> bool 
     }
 }
 
-fn label_growth(state: &State, key: &LabelKey, value: &Blob) -> usize {
+fn label_growth(state: &RealmState, key: &LabelKey, value: &Blob) -> usize {
     Label::size(key, value).saturating_sub(state.label(key).map_or(0, |label| Label::size(key, &label.value)))
 }
 
-fn config_has_room(state: &State, change: &ConfigChange) -> bool {
+fn config_has_room(state: &RealmState, change: &ConfigChange) -> bool {
     let Some(present) = state.config() else { return true };
     // An invalid change is refused later, with the reasons, when it is applied.
     let Ok(next) = present.with(change.clone()) else { return true };
@@ -66,18 +66,20 @@ fn config_has_room(state: &State, change: &ConfigChange) -> bool {
 }
 
 #[derive(Debug, thiserror::Error)]
-#[error("the configuration would have {} KiB, and the maximum is {} KiB; remove policies, long texts, word lists or logos", .0.div_ceil(1024), MAX_CONFIG / 1024)]
-pub struct ConfigTooLarge(usize);
+#[error("the configuration would have {} KiB, and the maximum is {} KiB; remove policies, long texts, word lists or logos", .0.div_ceil(1024), MAX_CONFIG_BYTES / 1024)]
+pub struct ConfigTooLargeError(usize);
 
 /// # Errors
 /// The leader would refuse to replace `present` by `next`.
-pub fn check_config_size(present: &RealmConfig, next: RealmConfig) -> Result<(), ConfigTooLarge> {
-    let size = |config| cell_size(&Cell::ConfigDocument(Document(Arc::new(config))));
+pub fn check_config_size(present: &RealmConfig, next: RealmConfig) -> Result<(), ConfigTooLargeError> {
+    let size = |config| cell_size(&StateCell::ConfigDocument(JsonDocument(Arc::new(config))));
     match size(next) {
-        Some(next) if next <= MAX_CONFIG || size(present.clone()).is_some_and(|present| next <= present) => {
+        Some(next)
+            if next <= MAX_CONFIG_BYTES || size(present.clone()).is_some_and(|present| next <= present) =>
+        {
             Ok(())
         }
-        next => Err(ConfigTooLarge(next.unwrap_or(usize::MAX))),
+        next => Err(ConfigTooLargeError(next.unwrap_or(usize::MAX))),
     }
 }
 
@@ -121,14 +123,14 @@ mod tests {
     #[test]
     fn a_configuration_that_is_too_large_can_be_made_smaller() {
         let takes = |present: usize, change: ConfigChange| {
-            let mut state = State::default();
+            let mut state = RealmState::default();
             let config = RealmConfig { connections: vec![connection(present)], ..RealmConfig::empty() };
-            state.restore_cell(CellKey::Config, Cell::Config(Arc::new(config))).unwrap();
+            state.restore_cell(CellKey::Config, StateCell::Config(Arc::new(config))).unwrap();
             has_room(&state, &Action::change_config(Revision(0), change))
         };
         let put = |size| ConfigChange::PutConnection(Box::new(connection(size)));
-        assert!(takes(MIB / 2, put(MAX_CONFIG - 10_000)), "up to the bound itself");
-        assert!(!takes(MIB / 2, put(MAX_CONFIG)));
+        assert!(takes(MIB / 2, put(MAX_CONFIG_BYTES - 10_000)), "up to the bound itself");
+        assert!(!takes(MIB / 2, put(MAX_CONFIG_BYTES)));
         assert!(takes(3 * MIB, put(2 * MIB)));
         assert!(!takes(2 * MIB, put(3 * MIB)));
         assert!(takes(2 * MIB, ConfigChange::RemovePolicy(PolicyId(Uuid::nil()))), "`apply` says why not");
@@ -154,21 +156,21 @@ mod tests {
             change: CredentialChange::Add(credential(kind)),
             mails: Vec::new(),
         };
-        let mut state = State::default();
-        assert!(!is_full(&state, MAX_STATE, &add(CredentialKind::App)), "before level 8");
-        state.restore_cell(CellKey::Level, Cell::Level(FeatureLevel::EIGHTH)).unwrap();
-        let codes = Cell::Credential(credential(CredentialKind::RecoveryCodes));
+        let mut state = RealmState::default();
+        assert!(!is_full(&state, MAX_STATE_BYTES, &add(CredentialKind::App)), "before level 8");
+        state.restore_cell(CellKey::Level, StateCell::Level(FeatureLevel::EIGHTH)).unwrap();
+        let codes = StateCell::Credential(credential(CredentialKind::RecoveryCodes));
         state.restore_cell(CellKey::Credential(subject, id), codes).unwrap();
-        assert!(!is_full(&state, MAX_STATE - 1, &add(CredentialKind::App)));
-        assert!(is_full(&state, MAX_STATE, &add(CredentialKind::App)));
-        assert!(!is_full(&state, MAX_STATE, &add(CredentialKind::RecoveryCodes)));
+        assert!(!is_full(&state, MAX_STATE_BYTES - 1, &add(CredentialKind::App)));
+        assert!(is_full(&state, MAX_STATE_BYTES, &add(CredentialKind::App)));
+        assert!(!is_full(&state, MAX_STATE_BYTES, &add(CredentialKind::RecoveryCodes)));
         let remember = Action::RememberPasswords { subject, newest: vec![subject], keep: 24, long: None };
-        assert!(!is_full(&state, MAX_STATE, &remember));
+        assert!(!is_full(&state, MAX_STATE_BYTES, &remember));
     }
 
     #[test]
     fn labels_have_room_for_one_more_until_they_fill_half_a_snapshot() {
-        let mut state = State::default();
+        let mut state = RealmState::default();
         let key = |number: usize| LabelKey::parse(&format!("label-{number}")).unwrap();
         let value = |size: usize| Blob::from(vec![0; size]);
         let put = |number, value: &Blob| Action::PutLabel {
@@ -176,18 +178,18 @@ mod tests {
             value: value.clone(),
             condition: LabelCondition::Always,
         };
-        let largest = value(Label::MAX);
+        let largest = value(Label::MAX_VALUE_BYTES);
         let small = value(1);
         let mut labels = 0;
         while has_room(&state, &put(labels, &largest)) {
             let label = Label { revision: 1, value: largest.clone() };
-            state.restore_cell(CellKey::Label(key(labels)), Cell::Label(label)).unwrap();
+            state.restore_cell(CellKey::Label(key(labels)), StateCell::Label(label)).unwrap();
             labels += 1;
         }
-        assert!(labels > 8000 && state.label_bytes() <= MAX_LABELS);
+        assert!(labels > 8000 && state.label_bytes() <= MAX_TOTAL_LABEL_BYTES);
         assert!(has_room(&state, &put(0, &largest)), "one that is there is written as ever");
         let label = Label { revision: 2, value: small };
-        state.restore_cell(CellKey::Label(key(0)), Cell::Label(label)).unwrap();
+        state.restore_cell(CellKey::Label(key(0)), StateCell::Label(label)).unwrap();
         assert!(has_room(&state, &put(labels, &largest)), "and makes room when it shrinks");
     }
 }

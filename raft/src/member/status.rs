@@ -1,8 +1,8 @@
 //! The cluster as this node sees it: its own metrics if it leads, otherwise the leader's last report.
 
-use crate::member::{Lead, Member};
-use crate::transport::request::Request;
-use crate::wire::{Done, Report};
+use crate::member::{LeaderLocation, Member};
+use crate::transport::request::PeerRequestKind;
+use crate::wire::{EmptyMessage, LeaderReport};
 use openraft::LogId;
 use passquorum_domain::ports::{ClusterStatus, Leadership, LogPositions, MemberRole, MemberStatus};
 use passquorum_domain::types::ids::NodeId;
@@ -13,17 +13,17 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
 /// How often a follower asks the leader for a report.
-const POLL: Duration = Duration::from_millis(500);
+const POLL_INTERVAL: Duration = Duration::from_millis(500);
 /// An older report says nothing about the quorum. The limit is long enough that a slow answer or a new connection
 /// does not make a node unready, which would send users away although it can serve them.
-const FRESH: Duration = Duration::from_secs(3);
+const MAX_REPORT_AGE: Duration = Duration::from_secs(3);
 
 /// The leader's report, and when it arrived.
 #[derive(Debug, Clone)]
-pub(crate) struct Heard {
+pub(crate) struct ReceivedReport {
     at: Instant,
     leader: NodeId,
-    report: Report,
+    report: LeaderReport,
 }
 
 /// Asks the leader regularly, and a new leader at once, as long as the member lives.
@@ -48,7 +48,7 @@ where
     loop {
         let asked = async {
             ask().await?;
-            sleep(POLL).await;
+            sleep(POLL_INTERVAL).await;
             Some(())
         };
         tokio::select! {
@@ -61,17 +61,19 @@ where
 
 impl Member {
     async fn ask_leader(&self) {
-        let Lead::At { node, address } = self.lead() else { return };
+        let LeaderLocation::Remote { node, address } = self.lead() else { return };
         // The time of the request, since the report may be as old as that.
         let at = Instant::now();
-        if let Ok(Some(report)) = self.peer(node, address).ask(Request::Report, &Done, FRESH).await {
-            self.heard.send_replace(Some(Heard { at, leader: node, report }));
+        if let Ok(Some(report)) =
+            self.peer(node, address).ask(PeerRequestKind::Report, &EmptyMessage, MAX_REPORT_AGE).await
+        {
+            self.heard.send_replace(Some(ReceivedReport { at, leader: node, report }));
         }
     }
 
     /// This leader's report, or `None` if another node leads.
-    pub(crate) fn report(&self) -> Option<Report> {
-        if !matches!(self.lead(), Lead::Here) {
+    pub(crate) fn report(&self) -> Option<LeaderReport> {
+        if !matches!(self.lead(), LeaderLocation::Local) {
             return None;
         }
         let quorum = self.has_quorum();
@@ -80,7 +82,7 @@ impl Member {
         let members =
             replication.iter().map(|(id, matched)| (NodeId(*id), matched.map(|log| log.index))).collect();
         let last_log = metrics.last_log_index.unwrap_or(0);
-        Some(Report { term: metrics.current_term, quorum, last_log, members })
+        Some(LeaderReport { term: metrics.current_term, quorum, last_log, members })
     }
 
     pub(crate) fn status(&self) -> ClusterStatus {
@@ -88,7 +90,7 @@ impl Member {
         let (report, fresh) = match self.report() {
             Some(report) => (Some(report), true),
             None => match self.heard.borrow().as_ref().filter(|heard| Some(heard.leader) == leader) {
-                Some(heard) => (Some(heard.report.clone()), heard.at.elapsed() <= FRESH),
+                Some(heard) => (Some(heard.report.clone()), heard.at.elapsed() <= MAX_REPORT_AGE),
                 None => (None, false),
             },
         };
@@ -167,13 +169,15 @@ mod tests {
             if leader == NodeId(1) { std::future::pending().await } else { Some(()) }
         });
         let elect = async {
-            sleep(2 * POLL).await;
+            sleep(2 * POLL_INTERVAL).await;
             elected.send_replace(Leadership { leader: Some(NodeId(2)), term: 2 });
-            sleep(POLL + POLL / 2).await;
+            sleep(POLL_INTERVAL + POLL_INTERVAL / 2).await;
             drop(elected);
         };
-        timeout(10 * POLL, async { tokio::join!(follow, elect) }).await.expect("it ends with the member");
-        let at = |leader, polls: u32| (NodeId(leader), polls * POLL);
+        timeout(10 * POLL_INTERVAL, async { tokio::join!(follow, elect) })
+            .await
+            .expect("it ends with the member");
+        let at = |leader, polls: u32| (NodeId(leader), polls * POLL_INTERVAL);
         assert_eq!(asked.into_inner(), [at(1, 0), at(2, 2), at(2, 3)]);
     }
 }

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Tuning {
+pub struct RaftTuning {
     /// The time between two heartbeats of the leader.
     pub heartbeat: Duration,
     /// A follower without contact to the leader starts an election after a random time. This is the shortest one. If
@@ -32,7 +32,7 @@ pub struct Tuning {
     pub fewest_voters: usize,
 }
 
-impl Default for Tuning {
+impl Default for RaftTuning {
     fn default() -> Self {
         Self {
             heartbeat: Duration::from_millis(150),
@@ -66,13 +66,13 @@ pub enum TuningError {
     #[error(
         "the time limit for requests ({patience:?}) must be at least three times the longest election time ({election_max:?})"
     )]
-    NoPatience { patience: Duration, election_max: Duration },
+    RequestTimeoutTooShort { patience: Duration, election_max: Duration },
     /// A number is zero or out of range.
     #[error("{0} is out of range")]
     OutOfRange(&'static str),
 }
 
-impl Tuning {
+impl RaftTuning {
     /// For this long after the last contact with the leader, no voter grants a vote.
     pub(crate) fn lease(&self) -> Duration {
         self.election_min * 3 / 4
@@ -91,7 +91,7 @@ impl Tuning {
             return Err(TuningError::NoJitter { election_min: min, election_max: max });
         }
         if self.patience < max * 3 {
-            return Err(TuningError::NoPatience { patience: self.patience, election_max: max });
+            return Err(TuningError::RequestTimeoutTooShort { patience: self.patience, election_max: max });
         }
         if self.snapshot_every == 0 || self.append_entries == 0 {
             return Err(TuningError::OutOfRange("a number of entries"));
@@ -108,7 +108,7 @@ impl Tuning {
             install_snapshot_timeout: 30_000,
             max_payload_entries: self.append_entries,
             replication_lag_threshold: self.keep_entries.max(self.snapshot_every).saturating_mul(2),
-            // `duties::snapshots` decides.
+            // `tasks::snapshots` decides.
             snapshot_policy: openraft::SnapshotPolicy::Never,
             max_in_snapshot_log_to_keep: self.keep_entries,
             ..openraft::Config::default()
@@ -127,16 +127,19 @@ mod tests {
 
     #[test]
     fn the_default_is_valid_and_each_contradiction_is_named() {
-        assert!(Tuning::default().config().is_ok());
-        let with = |change: fn(&mut Tuning)| {
-            let mut tuning = Tuning::default();
+        assert!(RaftTuning::default().config().is_ok());
+        let with = |change: fn(&mut RaftTuning)| {
+            let mut tuning = RaftTuning::default();
             change(&mut tuning);
             tuning.config().unwrap_err()
         };
         let short = with(|t| t.election_min = Duration::from_millis(400));
         assert!(matches!(short, TuningError::ElectionTooShort { .. }));
         assert!(matches!(with(|t| t.election_max = t.election_min), TuningError::NoJitter { .. }));
-        assert!(matches!(with(|t| t.patience = Duration::from_secs(1)), TuningError::NoPatience { .. }));
+        assert!(matches!(
+            with(|t| t.patience = Duration::from_secs(1)),
+            TuningError::RequestTimeoutTooShort { .. }
+        ));
         assert!(matches!(with(|t| t.snapshot_every = 0), TuningError::OutOfRange(_)));
     }
 }

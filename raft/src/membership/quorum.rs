@@ -2,12 +2,12 @@
 //! rule itself uses neither network nor clock.
 
 use crate::member::Member;
-use passquorum_domain::ports::{MembershipError, Removal};
+use passquorum_domain::ports::{MembershipError, RemovalMode};
 use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeSet;
 
 /// The voters that remain when one is removed.
-struct Rest<'a> {
+struct RemainingVoters<'a> {
     /// The voter to remove.
     without: NodeId,
     /// Whether it answers.
@@ -20,10 +20,10 @@ struct Rest<'a> {
     alive: &'a BTreeSet<NodeId>,
 }
 
-impl Rest<'_> {
+impl RemainingVoters<'_> {
     /// Refuses a removal that would stop the realm. Unless forced, also refuses one after which a single failure
     /// would stop the realm, if a voter is already down.
-    fn weigh(&self, removal: Removal) -> Result<(), MembershipError> {
+    fn weigh(&self, removal: RemovalMode) -> Result<(), MembershipError> {
         let node = self.without;
         let remaining = self.remaining;
         let staying: BTreeSet<NodeId> = remaining.difference(self.leaving).copied().collect();
@@ -48,7 +48,7 @@ impl Rest<'_> {
         }
         for (alive, of) in counts {
             let spare = alive.saturating_sub(of / 2) > 1;
-            if removal == Removal::Careful && self.lives && alive < of && !spare {
+            if removal == RemovalMode::Safe && self.lives && alive < of && !spare {
                 return Err(MembershipError::NoSpare(format!(
                     "without node {node}, {alive} of {of} voters would be up, and the realm would stop with the next \
                      failure: {silent}; start the nodes that are down, or remove them first; --force removes node {node} \
@@ -65,7 +65,7 @@ impl Member {
     pub(super) async fn refuse_to_lose_majority(
         &self,
         without: NodeId,
-        removal: Removal,
+        removal: RemovalMode,
     ) -> Result<(), MembershipError> {
         let state = self.state();
         let voters: BTreeSet<NodeId> = self.voters().into_iter().map(NodeId).collect();
@@ -77,7 +77,8 @@ impl Member {
         remaining.remove(&without);
         let leaves = |node: &NodeId| state.instance(*node).is_some_and(|instance| !instance.is_active());
         let leaving = remaining.iter().copied().filter(leaves).collect();
-        Rest { without, lives, remaining: &remaining, leaving: &leaving, alive: &alive }.weigh(removal)
+        RemainingVoters { without, lives, remaining: &remaining, leaving: &leaving, alive: &alive }
+            .weigh(removal)
     }
 }
 
@@ -94,9 +95,9 @@ mod tests {
         remaining: &[u64],
         leaving: &[u64],
         alive: &[u64],
-        removal: Removal,
+        removal: RemovalMode,
     ) -> Result<(), MembershipError> {
-        let rest = Rest {
+        let rest = RemainingVoters {
             without: NodeId(9),
             lives: true,
             remaining: &nodes(remaining),
@@ -108,7 +109,7 @@ mod tests {
 
     #[test]
     fn what_would_stop_the_realm_is_refused_whatever_is_said() {
-        for removal in [Removal::Careful, Removal::Forced] {
+        for removal in [RemovalMode::Safe, RemovalMode::Forced] {
             let fatal: [(&[u64], &[u64], &[u64]); 5] = [
                 (&[], &[], &[]),
                 (&[1], &[1], &[1]),
@@ -131,7 +132,7 @@ mod tests {
 
     #[test]
     fn the_refusal_names_who_does_not_answer_and_what_to_do() {
-        let refused = weigh(&[1, 2, 3], &[], &[1], Removal::Forced).unwrap_err();
+        let refused = weigh(&[1, 2, 3], &[], &[1], RemovalMode::Forced).unwrap_err();
         let text = refused.to_string();
         assert!(text.contains("1 of 3") && text.contains("nodes 2, 3 do not answer"), "{text}");
         assert!(text.contains("start the nodes that are down"), "{text}");
@@ -139,17 +140,22 @@ mod tests {
 
     #[test]
     fn a_voter_that_lives_is_not_given_up_for_the_last_spare_unless_forced() {
-        let careful = weigh(&[1, 2, 3], &[], &[1, 2], Removal::Careful).unwrap_err();
+        let careful = weigh(&[1, 2, 3], &[], &[1, 2], RemovalMode::Safe).unwrap_err();
         assert!(
             matches!(&careful, MembershipError::NoSpare(text) if text.contains("node 3 does not answer"))
         );
-        assert_eq!(weigh(&[1, 2, 3], &[], &[1, 2], Removal::Forced), Ok(()));
+        assert_eq!(weigh(&[1, 2, 3], &[], &[1, 2], RemovalMode::Forced), Ok(()));
         // A voter that is down cannot replace another one.
         let remaining = nodes(&[1, 2, 3]);
         let none = nodes(&[]);
         let alive = nodes(&[1, 2]);
-        let rest =
-            Rest { without: NodeId(9), lives: false, remaining: &remaining, leaving: &none, alive: &alive };
-        assert_eq!(rest.weigh(Removal::Careful), Ok(()));
+        let rest = RemainingVoters {
+            without: NodeId(9),
+            lives: false,
+            remaining: &remaining,
+            leaving: &none,
+            alive: &alive,
+        };
+        assert_eq!(rest.weigh(RemovalMode::Safe), Ok(()));
     }
 }

@@ -1,37 +1,37 @@
 //! Renews the certificates of nodes. The node sends its request over its authenticated connection, and the leader
 //! decides. The names in the certificate come from the node's current certificate and the registry, never from the
-//! request. [`Certifier`] signs it.
+//! request. [`CertificateSigner`] signs it.
 //!
 //! A certificate is recorded in the log before it is handed out, so that a node that was removed gets none. A certificate that
 //! a node signs for itself while there is no leader is not recorded; the registry still refuses removed nodes.
 
-use crate::member::certifier::{Certified, Certifier};
-use crate::member::{Lead, Member};
+use crate::member::certificate_signer::{CertificateSigner, SignedCertificate};
+use crate::member::{LeaderLocation, Member};
 use crate::replication::peer::PeerError;
 use crate::transport::client::CallError;
-use crate::transport::request::Request;
-use crate::wire::{Renew, RenewalOutcome};
+use crate::transport::request::PeerRequestKind;
+use crate::wire::{RenewalOutcome, RenewalRequest};
 use passquorum_domain::ports::{MembershipError, ProposeError};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::ids::NodeId;
 use std::time::Duration;
 use tokio::time::Instant;
 
 /// The time limit for a renewal.
-const WITHIN: Duration = Duration::from_secs(15);
+const RENEWAL_TIMEOUT: Duration = Duration::from_secs(15);
 
 impl Member {
     /// Requests a new certificate for this node, wherever the leader is.
-    pub(crate) async fn renew(&self, renew: Renew) -> Result<String, MembershipError> {
-        let deadline = Instant::now() + WITHIN;
+    pub(crate) async fn renew(&self, renew: RenewalRequest) -> Result<String, MembershipError> {
+        let deadline = Instant::now() + RENEWAL_TIMEOUT;
         loop {
             let answer = match self.lead() {
-                Lead::Here => Ok(self.renew_here(self.node, &renew).await),
-                Lead::Nowhere => Ok(RenewalOutcome::NotLeader),
-                Lead::At { node, address } => {
+                LeaderLocation::Local => Ok(self.renew_here(self.node, &renew).await),
+                LeaderLocation::Unknown => Ok(RenewalOutcome::NotLeader),
+                LeaderLocation::Remote { node, address } => {
                     let within = deadline.saturating_duration_since(Instant::now());
-                    self.peer(node, address).ask(Request::Renew, &renew, within).await
+                    self.peer(node, address).ask(PeerRequestKind::Renew, &renew, within).await
                 }
             };
             match answer {
@@ -48,7 +48,7 @@ impl Member {
     }
 
     /// Certifies a node as the leader.
-    pub(crate) async fn renew_here(&self, node: NodeId, renew: &Renew) -> RenewalOutcome {
+    pub(crate) async fn renew_here(&self, node: NodeId, renew: &RenewalRequest) -> RenewalOutcome {
         if !self.leads() {
             return RenewalOutcome::NotLeader;
         }
@@ -58,7 +58,7 @@ impl Member {
         }
     }
 
-    async fn certify(&self, node: NodeId, renew: &Renew) -> Result<String, MembershipError> {
+    async fn certify(&self, node: NodeId, renew: &RenewalRequest) -> Result<String, MembershipError> {
         let state = self.read_linearizable().await.map_err(|_| ProposeError::NoQuorum)?;
         let certified = self.sign(&state, node, &renew.csr)?;
         self.commit(renew.actor.clone(), Action::CertifyNode { node, until: certified.until }).await?;
@@ -71,13 +71,18 @@ impl Member {
         Ok(self.sign(&self.state(), self.node, csr)?.certificate)
     }
 
-    fn sign(&self, state: &State, node: NodeId, csr: &str) -> Result<Certified, MembershipError> {
+    fn sign(
+        &self,
+        state: &RealmState,
+        node: NodeId,
+        csr: &str,
+    ) -> Result<SignedCertificate, MembershipError> {
         let instance = state.instance(node).filter(|instance| instance.is_active());
         let instance = instance.ok_or(MembershipError::NoSuchNode(node))?;
         self.certifier()?.certify(state, instance, csr).map_err(MembershipError::Refused)
     }
 
-    pub(crate) fn certifier(&self) -> Result<&dyn Certifier, MembershipError> {
+    pub(crate) fn certifier(&self) -> Result<&dyn CertificateSigner, MembershipError> {
         let certifier = self.certifier.get().map(AsRef::as_ref);
         certifier.ok_or_else(|| {
             MembershipError::Refused("the node that signs certificates is still starting".into())

@@ -2,44 +2,44 @@
 //!
 //! The answers of the nodes are never stored; each check asks again.
 //!
-//! From level [`NAMED`] on, the certificate of every node has a name that it shares with others, so that load
+//! From level [`SHARED_NAME_LEVEL`] on, the certificate of every node has a name that it shares with others, so that load
 //! balancers can identify nodes by it. So the level rises to that only after each node has presented such a
 //! certificate.
 
 use crate::member::Member;
-use crate::membership::Halt;
-use crate::transport::client::Connected;
+use crate::membership::MembershipChangeError;
+use crate::transport::client::PeerConnection;
 use crate::transport::identity::PeerIdentity;
-use crate::transport::request::Request;
+use crate::transport::request::PeerRequestKind;
 use crate::transport::tls::certificate_of;
-use crate::wire::{Change, Message, Supported};
+use crate::wire::{LevelResponse, MembershipChange, WireMessage};
 use bytes::Bytes;
 use futures::future::join_all;
 use passquorum_domain::ports::{
-    MembershipError, NodeSupport, ProposeError, ReadError, Support, UpgradeStatus,
+    LevelSupport, MembershipError, NodeSupport, ProposeError, ReadError, UpgradeStatus,
 };
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::instance::{Instance, Role};
+use passquorum_domain::state::instance::{Instance, NodeRole};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use std::time::Duration;
 use tokio::time::{Instant, sleep};
 
 /// A node that has not answered within this time counts as silent.
-const ANSWER: Duration = Duration::from_secs(4);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(4);
 
 /// From this level on, every node's certificate has its [shared name](PeerIdentity::shared_name).
-const NAMED: FeatureLevel = FeatureLevel::SEVENTH;
+const SHARED_NAME_LEVEL: FeatureLevel = FeatureLevel::SEVENTH;
 /// The time limit for nodes to renew their certificates. They do so by themselves once the leader signs the new
 /// names.
-const NAMING: Duration = Duration::from_secs(30);
+const RENEWAL_TIMEOUT: Duration = Duration::from_secs(30);
 /// The pause between two checks of the certificates.
-const PAUSE: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-pub(crate) fn supported() -> Supported {
-    Supported { level: FeatureLevel::CURRENT, version: env!("CARGO_PKG_VERSION").to_owned() }
+pub(crate) fn supported() -> LevelResponse {
+    LevelResponse { level: FeatureLevel::CURRENT, version: env!("CARGO_PKG_VERSION").to_owned() }
 }
 
 /// Whether a text is a valid version. A node in the perimeter may be controlled by an attacker, so other texts are
@@ -59,14 +59,14 @@ fn unread(error: ReadError) -> MembershipError {
 impl Member {
     /// The state of the upgrade, from the current answers of all nodes.
     pub(crate) async fn upgrade_status(&self) -> Result<UpgradeStatus, MembershipError> {
-        if self.role() != Role::Voter {
+        if self.role() != NodeRole::Voter {
             return Err(self.forbidden().into());
         }
         let state = self.read_linearizable().await.map_err(unread)?;
         Ok(self.ask_everyone(&state).await)
     }
 
-    async fn ask_everyone(&self, state: &State) -> UpgradeStatus {
+    async fn ask_everyone(&self, state: &RealmState) -> UpgradeStatus {
         let nodes = state.instances().filter(|instance| !instance.is_removed());
         let asked = nodes.map(|instance| async move {
             NodeSupport {
@@ -79,15 +79,18 @@ impl Member {
         UpgradeStatus { level: state.level(), supported: FeatureLevel::CURRENT, nodes: join_all(asked).await }
     }
 
-    async fn support_of(&self, instance: &Instance) -> Support {
+    async fn support_of(&self, instance: &Instance) -> LevelSupport {
         if instance.id == self.node {
             return supported().into();
         }
         let address = &instance.cluster_address;
-        let answer = self.peers.call(instance.id, address, Request::Level, Bytes::new(), ANSWER).await;
-        match answer.map(|bytes| Supported::decode(&bytes)) {
+        let answer = self
+            .peers
+            .call(instance.id, address, PeerRequestKind::Level, Bytes::new(), RESPONSE_TIMEOUT)
+            .await;
+        match answer.map(|bytes| LevelResponse::decode(&bytes)) {
             Ok(Ok(supported)) if is_version(&supported.version) => supported.into(),
-            _ => Support::Silent,
+            _ => LevelSupport::Silent,
         }
     }
 
@@ -99,7 +102,7 @@ impl Member {
         while let Some(to) = status.next() {
             ready(&status)?;
             self.wait_for_names(to).await?;
-            self.change(Change::RaiseLevel { to, actor: actor.clone() }).await?;
+            self.change(MembershipChange::RaiseLevel { to, actor: actor.clone() }).await?;
             status.level = self.read_linearizable().await.map_err(unread)?.level();
         }
         Ok(status.level)
@@ -107,20 +110,20 @@ impl Member {
 
     /// Gives the nodes time to renew their certificates after the last one was started with this program.
     async fn wait_for_names(&self, to: FeatureLevel) -> Result<(), MembershipError> {
-        let deadline = Instant::now() + NAMING;
+        let deadline = Instant::now() + RENEWAL_TIMEOUT;
         loop {
             let state = self.read_linearizable().await.map_err(unread)?;
             match self.all_named(&state, to).await {
-                Err(_) if Instant::now() < deadline => sleep(PAUSE).await,
+                Err(_) if Instant::now() < deadline => sleep(POLL_INTERVAL).await,
                 named => return named,
             }
         }
     }
 
     /// Refuses a level that requires shared names while a node presents a certificate without one.
-    async fn all_named(&self, state: &State, to: FeatureLevel) -> Result<(), MembershipError> {
+    async fn all_named(&self, state: &RealmState, to: FeatureLevel) -> Result<(), MembershipError> {
         // Before the realm's first start, no node can sign such certificates.
-        if to != NAMED || self.certifier.get().is_none() {
+        if to != SHARED_NAME_LEVEL || self.certifier.get().is_none() {
             return Ok(());
         }
         let nodes = state.instances().filter(|instance| !instance.is_removed());
@@ -144,7 +147,7 @@ impl Member {
 
     async fn shows_its_name(&self, node: &Instance) -> bool {
         match self.peers.open(node.id, &node.cluster_address).await {
-            Ok(Connected { reader, writer, .. }) => {
+            Ok(PeerConnection { reader, writer, .. }) => {
                 let stream = reader.into_inner().unsplit(writer);
                 certificate_of(&stream).is_some_and(|shown| PeerIdentity::has_shared_name(shown))
             }
@@ -159,7 +162,11 @@ impl Member {
     /// A program of the previous level cannot read a log with such an entry, even if the entry is refused when it is
     /// applied. So the entry is written only after every node was asked. No node is admitted meanwhile, and all
     /// earlier ones are in the state that is read here.
-    pub(crate) async fn raise_level(&self, to: FeatureLevel, actor: Actor) -> Result<NodeId, Halt> {
+    pub(crate) async fn raise_level(
+        &self,
+        to: FeatureLevel,
+        actor: Actor,
+    ) -> Result<NodeId, MembershipChangeError> {
         let _nobody_comes = self.admitting.write().await;
         let state = self.read_linearizable().await.map_err(unread)?;
         let from = state.level();
@@ -190,8 +197,8 @@ fn ready(status: &UpgradeStatus) -> Result<(), MembershipError> {
     }
 }
 
-impl From<Supported> for Support {
-    fn from(Supported { level, version }: Supported) -> Self {
+impl From<LevelResponse> for LevelSupport {
+    fn from(LevelResponse { level, version }: LevelResponse) -> Self {
         Self::Known { level, version }
     }
 }

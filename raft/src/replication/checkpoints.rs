@@ -3,25 +3,25 @@
 //! The digest at an index is known when the next command arrives, because the entries between the two do not change
 //! the state. A member that was restored from cells does not know its earlier digests and reports none.
 
-use crate::wire::digests::Checkpoint;
+use crate::wire::digests::DigestCheckpoint;
 use passquorum_storage::CellsDigest;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
 /// The number of log entries between two checkpoints.
-pub(crate) const EVERY: u64 = 256;
+pub(crate) const ENTRIES_PER_CHECKPOINT: u64 = 256;
 /// How many checkpoints are kept.
-const KEPT: usize = 64;
+const MAX_CHECKPOINTS: usize = 64;
 
 /// The checkpoints of one member, oldest first.
 #[derive(Debug, Clone)]
-pub(crate) struct Checkpoints {
+pub(crate) struct CheckpointHistory {
     /// The last command that was applied. `None` if the state was restored.
     seen: Option<u64>,
-    kept: Arc<VecDeque<Checkpoint>>,
+    kept: Arc<VecDeque<DigestCheckpoint>>,
 }
 
-impl Checkpoints {
+impl CheckpointHistory {
     /// For a state that has applied nothing yet.
     pub(crate) fn from_the_beginning() -> Self {
         Self { seen: Some(0), kept: Arc::default() }
@@ -34,20 +34,20 @@ impl Checkpoints {
 
     /// Call this before the command at `index` is applied to a state with this digest.
     pub(crate) fn reach(&mut self, index: u64, digest: CellsDigest) {
-        let mark = index.saturating_sub(1) / EVERY * EVERY;
+        let mark = index.saturating_sub(1) / ENTRIES_PER_CHECKPOINT * ENTRIES_PER_CHECKPOINT;
         let passed = self.seen.is_some_and(|seen| seen <= mark);
         self.seen = Some(index);
         if mark == 0 || !passed {
             return;
         }
         let kept = Arc::make_mut(&mut self.kept);
-        if kept.len() == KEPT {
+        if kept.len() == MAX_CHECKPOINTS {
             kept.pop_front();
         }
-        kept.push_back(Checkpoint { index: mark, digest });
+        kept.push_back(DigestCheckpoint { index: mark, digest });
     }
 
-    pub(crate) fn iter(&self) -> impl Iterator<Item = Checkpoint> + '_ {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = DigestCheckpoint> + '_ {
         self.kept.iter().copied()
     }
 }
@@ -62,34 +62,45 @@ mod tests {
         digest
     }
 
-    fn indexes(checkpoints: &Checkpoints) -> Vec<u64> {
+    fn indexes(checkpoints: &CheckpointHistory) -> Vec<u64> {
         checkpoints.iter().map(|checkpoint| checkpoint.index).collect()
     }
 
     #[test]
     fn a_checkpoint_is_the_state_before_the_first_command_behind_it() {
-        let mut all = Checkpoints::from_the_beginning();
-        for index in (1..=EVERY).chain([EVERY + 9, 3 * EVERY, 3 * EVERY + 1]) {
+        let mut all = CheckpointHistory::from_the_beginning();
+        for index in (1..=ENTRIES_PER_CHECKPOINT).chain([
+            ENTRIES_PER_CHECKPOINT + 9,
+            3 * ENTRIES_PER_CHECKPOINT,
+            3 * ENTRIES_PER_CHECKPOINT + 1,
+        ]) {
             all.reach(index, digest(index));
         }
-        let expected = [(EVERY, EVERY + 9), (2 * EVERY, 3 * EVERY), (3 * EVERY, 3 * EVERY + 1)];
-        let expected = expected.map(|(index, command)| Checkpoint { index, digest: digest(command) });
+        let expected = [
+            (ENTRIES_PER_CHECKPOINT, ENTRIES_PER_CHECKPOINT + 9),
+            (2 * ENTRIES_PER_CHECKPOINT, 3 * ENTRIES_PER_CHECKPOINT),
+            (3 * ENTRIES_PER_CHECKPOINT, 3 * ENTRIES_PER_CHECKPOINT + 1),
+        ];
+        let expected = expected.map(|(index, command)| DigestCheckpoint { index, digest: digest(command) });
         assert_eq!(all.iter().collect::<Vec<_>>(), expected);
     }
 
     #[test]
     fn a_restored_state_claims_nothing_about_what_it_did_not_see() {
-        let mut all = Checkpoints::from_here_on();
-        all.reach(EVERY + 5, digest(1));
+        let mut all = CheckpointHistory::from_here_on();
+        all.reach(ENTRIES_PER_CHECKPOINT + 5, digest(1));
         assert!(indexes(&all).is_empty());
-        all.reach(2 * EVERY + 1, digest(2));
-        assert_eq!(indexes(&all), [2 * EVERY]);
+        all.reach(2 * ENTRIES_PER_CHECKPOINT + 1, digest(2));
+        assert_eq!(indexes(&all), [2 * ENTRIES_PER_CHECKPOINT]);
     }
 
     #[test]
     fn their_number_is_bounded() {
-        let mut all = Checkpoints::from_the_beginning();
-        (1..200).for_each(|n| all.reach(n * EVERY + 1, digest(n)));
-        assert_eq!((indexes(&all).len(), indexes(&all).last()), (KEPT, Some(&(199 * EVERY))));
+        let mut all = CheckpointHistory::from_the_beginning();
+        (1..200).for_each(|n| all.reach(n * ENTRIES_PER_CHECKPOINT + 1, digest(n)));
+        assert_eq!(
+            (indexes(&all).len(), indexes(&all).last()),
+            (MAX_CHECKPOINTS, Some(&(199 * ENTRIES_PER_CHECKPOINT)))
+        );
     }
 }

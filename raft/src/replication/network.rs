@@ -3,13 +3,13 @@
 //! A leader may replicate entries that its own disk has not written yet. So it announces a commit only as far as its
 //! own log is durable, and announces the rest as soon as it is.
 
-use crate::replication::peer::Peer;
+use crate::replication::peer::PeerClient;
 use crate::replication::snapshot_stream;
-use crate::replication::witness::Witnesses;
-use crate::transport::client::Peers;
-use crate::transport::request::Request;
+use crate::replication::witness::WitnessTable;
+use crate::transport::client::PeerPool;
+use crate::transport::request::PeerRequestKind;
 use crate::types::{NodeInfo, TypeConfig};
-use crate::wire::Done;
+use crate::wire::EmptyMessage;
 use openraft::error::{Fatal, RPCError, RaftError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::{Backoff, RPCOption, RaftNetwork, RaftNetworkFactory};
 use openraft::raft::{
@@ -17,27 +17,27 @@ use openraft::raft::{
 };
 use openraft::{AnyError, LogId, Snapshot, Vote};
 use passquorum_domain::types::ids::NodeId;
-use passquorum_storage::Durable;
+use passquorum_storage::DurabilityWatch;
 use std::future::Future;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::watch;
 
 /// How long openraft waits before it tries an unreachable node again.
-const BACKOFF: Duration = Duration::from_millis(200);
+const RETRY_BACKOFF: Duration = Duration::from_millis(200);
 
 /// Creates clients. All clients of one node share its connections.
-pub(crate) struct Network {
-    pub(crate) peers: Arc<Peers>,
-    pub(crate) witnesses: Arc<Witnesses>,
-    pub(crate) durable: Durable,
-    pub(crate) held_back: Arc<HeldBack>,
+pub(crate) struct NetworkFactory {
+    pub(crate) peers: Arc<PeerPool>,
+    pub(crate) witnesses: Arc<WitnessTable>,
+    pub(crate) durable: DurabilityWatch,
+    pub(crate) held_back: Arc<DeferredCommit>,
 }
 
 /// The newest commit that was not announced to a follower.
-pub(crate) struct HeldBack(watch::Sender<Option<LogId<u64>>>);
+pub(crate) struct DeferredCommit(watch::Sender<Option<LogId<u64>>>);
 
-impl HeldBack {
+impl DeferredCommit {
     pub(crate) fn new() -> Arc<Self> {
         Arc::new(Self(watch::Sender::new(None)))
     }
@@ -59,14 +59,14 @@ impl HeldBack {
     }
 }
 
-impl RaftNetworkFactory<TypeConfig> for Network {
-    type Network = Follower;
+impl RaftNetworkFactory<TypeConfig> for NetworkFactory {
+    type Network = ReplicationClient;
 
-    async fn new_client(&mut self, target: u64, node: &NodeInfo) -> Follower {
+    async fn new_client(&mut self, target: u64, node: &NodeInfo) -> ReplicationClient {
         let peers = Arc::clone(&self.peers);
         let address = node.cluster_address.clone();
-        Follower {
-            peer: Peer { peers, node: NodeId(target), address },
+        ReplicationClient {
+            peer: PeerClient { peers, node: NodeId(target), address },
             witnesses: Arc::clone(&self.witnesses),
             durable: self.durable.clone(),
             held_back: Arc::clone(&self.held_back),
@@ -75,18 +75,21 @@ impl RaftNetworkFactory<TypeConfig> for Network {
 }
 
 /// A node that openraft calls.
-pub(crate) struct Follower {
-    peer: Peer,
-    witnesses: Arc<Witnesses>,
-    durable: Durable,
-    held_back: Arc<HeldBack>,
+pub(crate) struct ReplicationClient {
+    peer: PeerClient,
+    witnesses: Arc<WitnessTable>,
+    durable: DurabilityWatch,
+    held_back: Arc<DeferredCommit>,
 }
 
-impl Follower {
+impl ReplicationClient {
     /// Notifies a peer that its disk is an old copy, and reports it to Raft as unreachable.
     async fn expel(&self) -> RpcError {
         tracing::error!(node = %self.peer.node, "a node lost log entries that it had confirmed: its disk is an old copy");
-        let told = self.peer.ask::<Done, Done>(Request::Expel, &Done, BACKOFF).await;
+        let told = self
+            .peer
+            .ask::<EmptyMessage, EmptyMessage>(PeerRequestKind::Expel, &EmptyMessage, RETRY_BACKOFF)
+            .await;
         if let Err(error) = &told {
             tracing::debug!(%error, "could not notify the node that its disk is an old copy");
         }
@@ -102,14 +105,14 @@ fn patience(option: &RPCOption) -> Duration {
 
 type RpcError = RPCError<u64, NodeInfo, RaftError<u64>>;
 
-impl RaftNetwork<TypeConfig> for Follower {
+impl RaftNetwork<TypeConfig> for ReplicationClient {
     async fn append_entries(
         &mut self,
         mut rpc: AppendEntriesRequest<TypeConfig>,
         option: RPCOption,
     ) -> Result<AppendEntriesResponse<u64>, RpcError> {
         rpc.leader_commit = self.held_back.cut(rpc.leader_commit, self.durable.last());
-        let answer = self.peer.ask(Request::Append, &rpc, patience(&option)).await;
+        let answer = self.peer.ask(PeerRequestKind::Append, &rpc, patience(&option)).await;
         let answer = answer.map_err(|e| Unreachable::new(&e))?;
         if !self.witnesses.appended(self.peer.node, &rpc, &answer) {
             return Err(self.expel().await);
@@ -122,7 +125,7 @@ impl RaftNetwork<TypeConfig> for Follower {
         rpc: VoteRequest<u64>,
         option: RPCOption,
     ) -> Result<VoteResponse<u64>, RpcError> {
-        let answer = self.peer.ask(Request::Vote, &rpc, patience(&option)).await;
+        let answer = self.peer.ask(PeerRequestKind::Vote, &rpc, patience(&option)).await;
         let answer: VoteResponse<u64> = answer.map_err(|e| Unreachable::new(&e))?;
         if answer.vote_granted {
             self.witnesses.voted(self.peer.node, &rpc.vote);
@@ -147,6 +150,6 @@ impl RaftNetwork<TypeConfig> for Follower {
     }
 
     fn backoff(&self) -> Backoff {
-        Backoff::new(std::iter::repeat(BACKOFF))
+        Backoff::new(std::iter::repeat(RETRY_BACKOFF))
     }
 }

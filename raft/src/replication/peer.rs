@@ -1,15 +1,15 @@
 //! Sends messages to one peer.
 
-use crate::transport::client::{CallError, Peers};
-use crate::transport::request::Request;
-use crate::wire::Message;
+use crate::transport::client::{CallError, PeerPool};
+use crate::transport::request::PeerRequestKind;
+use crate::wire::WireMessage;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_storage::codec::CodecError;
 use std::sync::Arc;
 use std::time::Duration;
 
-pub(crate) struct Peer {
-    pub(crate) peers: Arc<Peers>,
+pub(crate) struct PeerClient {
+    pub(crate) peers: Arc<PeerPool>,
     pub(crate) node: NodeId,
     pub(crate) address: String,
 }
@@ -23,10 +23,10 @@ pub(crate) enum PeerError {
     Codec(#[from] CodecError),
 }
 
-impl Peer {
-    pub(crate) async fn ask<Q: Message, A: Message>(
+impl PeerClient {
+    pub(crate) async fn ask<Q: WireMessage, A: WireMessage>(
         &self,
-        request: Request,
+        request: PeerRequestKind,
         message: &Q,
         within: Duration,
     ) -> Result<A, PeerError> {

@@ -1,9 +1,9 @@
 //! Transfers snapshots in pieces. An interrupted transfer is resumed, and the complete snapshot is verified before it
 //! is installed.
 
-use crate::replication::peer::{Peer, PeerError};
-use crate::transport::frame::Refusal;
-use crate::transport::request::{Request, SNAPSHOT_CHUNK};
+use crate::replication::peer::{PeerClient, PeerError};
+use crate::transport::frame::PeerRefusal;
+use crate::transport::request::{PeerRequestKind, SNAPSHOT_CHUNK_BYTES};
 use crate::types::{NodeInfo, TypeConfig};
 use crate::wire::{SnapshotBegin, SnapshotChunk, SnapshotInstall, SnapshotLength};
 use openraft::raft::SnapshotResponse;
@@ -14,20 +14,20 @@ use std::time::Duration;
 use tokio::sync::Mutex;
 
 /// From this encoded size on, the leader accepts no more methods and labels. Earlier passwords and counters can still grow.
-pub(crate) const MAX_STATE: u64 = 8 << 30;
+pub(crate) const MAX_STATE_BYTES: u64 = 8 << 30;
 /// The largest snapshot that is accepted from a peer, in bytes. A node's own snapshot has no limit, because openraft
 /// stops if it cannot be written.
-const MAX_SNAPSHOT: u64 = 4 * MAX_STATE;
+const MAX_SNAPSHOT_BYTES: u64 = 4 * MAX_STATE_BYTES;
 /// The time limit for one piece.
-const PIECE: Duration = Duration::from_secs(10);
+const CHUNK_TIMEOUT: Duration = Duration::from_secs(10);
 /// The time limit for verification and installation.
-const INSTALL: Duration = Duration::from_secs(60);
+const INSTALL_TIMEOUT: Duration = Duration::from_secs(60);
 /// The limit is a second longer for this many bytes.
-const INSTALLED_IN_A_SECOND: u64 = 4 << 20;
+const INSTALL_BYTES_PER_SEC: u64 = 4 << 20;
 
 /// Why a snapshot was not sent. openraft tries again, and pieces that arrived are not sent twice.
 #[derive(Debug, thiserror::Error)]
-pub(crate) enum SendError {
+pub(crate) enum SnapshotSendError {
     #[error(transparent)]
     Peer(#[from] PeerError),
     #[error(transparent)]
@@ -35,24 +35,24 @@ pub(crate) enum SendError {
 }
 
 pub(crate) async fn send(
-    peer: &Peer,
+    peer: &PeerClient,
     vote: Vote<u64>,
     snapshot: &Snapshot<TypeConfig>,
-) -> Result<SnapshotResponse<u64>, SendError> {
+) -> Result<SnapshotResponse<u64>, SnapshotSendError> {
     let body = &snapshot.snapshot;
     let begin = SnapshotBegin { vote, meta: snapshot.meta.clone(), length: body.len() };
-    let SnapshotLength(mut offset) = peer.ask(Request::SnapshotBegin, &begin, PIECE).await?;
+    let SnapshotLength(mut offset) = peer.ask(PeerRequestKind::SnapshotBegin, &begin, CHUNK_TIMEOUT).await?;
     while offset < body.len() {
-        let bytes = body.read_at(offset, SNAPSHOT_CHUNK)?.into();
+        let bytes = body.read_at(offset, SNAPSHOT_CHUNK_BYTES)?.into();
         let chunk = SnapshotChunk { offset, bytes };
-        SnapshotLength(offset) = peer.ask(Request::SnapshotChunk, &chunk, PIECE).await?;
+        SnapshotLength(offset) = peer.ask(PeerRequestKind::SnapshotChunk, &chunk, CHUNK_TIMEOUT).await?;
     }
     let install = SnapshotInstall { vote, snapshot_id: snapshot.meta.snapshot_id.clone() };
-    let within = INSTALL + Duration::from_secs(body.len() / INSTALLED_IN_A_SECOND);
-    Ok(peer.ask(Request::SnapshotInstall, &install, within).await?)
+    let within = INSTALL_TIMEOUT + Duration::from_secs(body.len() / INSTALL_BYTES_PER_SEC);
+    Ok(peer.ask(PeerRequestKind::SnapshotInstall, &install, within).await?)
 }
 
-struct Arriving {
+struct IncomingSnapshot {
     from: NodeId,
     meta: SnapshotMeta<u64, NodeInfo>,
     length: u64,
@@ -61,19 +61,19 @@ struct Arriving {
 
 /// The snapshot that is arriving. There is at most one.
 #[derive(Default)]
-pub(crate) struct Receiver(Mutex<Option<Arriving>>);
+pub(crate) struct SnapshotReceiver(Mutex<Option<IncomingSnapshot>>);
 
-impl Receiver {
+impl SnapshotReceiver {
     /// Starts a snapshot, or returns how much of the same snapshot has already arrived.
     pub(crate) async fn begin(
         &self,
         raft: &Raft<TypeConfig>,
         from: NodeId,
         begin: SnapshotBegin,
-    ) -> Result<SnapshotLength, Refusal> {
-        if begin.length > MAX_SNAPSHOT {
+    ) -> Result<SnapshotLength, PeerRefusal> {
+        if begin.length > MAX_SNAPSHOT_BYTES {
             tracing::error!(bytes = begin.length, peer = %from, "refused a snapshot from the leader: it is larger than the limit");
-            return Err(Refusal::Malformed);
+            return Err(PeerRefusal::Malformed);
         }
         let mut slot = self.0.lock().await;
         if let Some(arriving) = slot.as_ref()
@@ -83,25 +83,29 @@ impl Receiver {
         {
             return Ok(SnapshotLength(arriving.body.len()));
         }
-        let body = raft.begin_receiving_snapshot().await.map_err(|_| Refusal::NotRunning)?;
-        *slot = Some(Arriving { from, meta: begin.meta, length: begin.length, body });
+        let body = raft.begin_receiving_snapshot().await.map_err(|_| PeerRefusal::NotRunning)?;
+        *slot = Some(IncomingSnapshot { from, meta: begin.meta, length: begin.length, body });
         Ok(SnapshotLength(0))
     }
 
     /// Stores a piece. A piece that has already arrived changes nothing.
-    pub(crate) async fn take(&self, from: NodeId, chunk: SnapshotChunk) -> Result<SnapshotLength, Refusal> {
+    pub(crate) async fn take(
+        &self,
+        from: NodeId,
+        chunk: SnapshotChunk,
+    ) -> Result<SnapshotLength, PeerRefusal> {
         let mut slot = self.0.lock().await;
-        let arriving = slot.as_mut().filter(|a| a.from == from).ok_or(Refusal::Malformed)?;
+        let arriving = slot.as_mut().filter(|a| a.from == from).ok_or(PeerRefusal::Malformed)?;
         let have = arriving.body.len();
         let bytes = chunk.bytes.as_bytes();
         let end = chunk.offset.saturating_add(bytes.len() as u64);
         if bytes.is_empty() || end > arriving.length {
-            return Err(Refusal::Malformed);
+            return Err(PeerRefusal::Malformed);
         }
         if chunk.offset == have {
             arriving.body.append(have, bytes).map_err(|error| {
                 tracing::error!(%error, "cannot store a part of an incoming snapshot");
-                Refusal::NotRunning
+                PeerRefusal::NotRunning
             })?;
         }
         Ok(SnapshotLength(arriving.body.len()))
@@ -113,18 +117,18 @@ impl Receiver {
         raft: &Raft<TypeConfig>,
         from: NodeId,
         install: SnapshotInstall,
-    ) -> Result<SnapshotResponse<u64>, Refusal> {
+    ) -> Result<SnapshotResponse<u64>, PeerRefusal> {
         let arrived = self.0.lock().await.take();
-        let Arriving { meta, body, .. } = arrived
+        let IncomingSnapshot { meta, body, .. } = arrived
             .filter(|a| {
                 a.from == from && a.meta.snapshot_id == install.snapshot_id && a.body.len() == a.length
             })
-            .ok_or(Refusal::Malformed)?;
+            .ok_or(PeerRefusal::Malformed)?;
         let snapshot = body.verified().await.map_err(|error| {
             tracing::warn!(%error, peer = %from, "an incoming snapshot is damaged; the leader will send it again");
-            Refusal::Malformed
+            PeerRefusal::Malformed
         })?;
         let snapshot = Snapshot { meta, snapshot };
-        raft.install_full_snapshot(install.vote, snapshot).await.map_err(|_| Refusal::NotRunning)
+        raft.install_full_snapshot(install.vote, snapshot).await.map_err(|_| PeerRefusal::NotRunning)
     }
 }

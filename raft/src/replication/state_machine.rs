@@ -4,31 +4,31 @@
 //! The digest of all cells is updated with each change, and every member that has applied the same entries has the
 //! same digest. This module contains no rules of the domain.
 
-use crate::replication::checkpoints::Checkpoints;
-use crate::types::{Batch, Outcomes};
+use crate::replication::checkpoints::CheckpointHistory;
+use crate::types::{BatchOutcomes, CommandBatch};
 use itertools::Itertools as _;
-use passquorum_domain::state::{Cell, CellKey, State};
-use passquorum_storage::codec::{self, CodecError, Kind};
-use passquorum_storage::machine::{Machine, MachineError, Position};
+use passquorum_domain::state::{CellKey, RealmState, StateCell};
+use passquorum_storage::codec::{self, CodecError, PayloadKind};
+use passquorum_storage::state_machine::{CommandPosition, StateMachine, StateMachineError};
 use passquorum_storage::{CellsDigest, digest};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-const KEY: Kind = Kind::new(100, 1);
-const CELL: Kind = Kind::new(101, 1);
+const KEY_KIND: PayloadKind = PayloadKind::new(100, 1);
+const CELL_KIND: PayloadKind = PayloadKind::new(101, 1);
 
 /// Digests can be compared only between members that encode keys and cells in the same way and sum them in the same
 /// way.
-pub(crate) const SCHEME: [u16; 3] = [KEY.version, CELL.version, digest::SCHEME];
+pub(crate) const DIGEST_SCHEME: [u16; 3] = [KEY_KIND.version, CELL_KIND.version, digest::SCHEME_VERSION];
 
 /// The state, shared with its readers until the next command changes it.
 #[derive(Debug, Clone)]
 pub struct Replica {
-    state: Arc<State>,
+    state: Arc<RealmState>,
     sums: CellSums,
     /// The encoded bytes of all cells that commands have written since this process started.
     written: u64,
-    checkpoints: Checkpoints,
+    checkpoints: CheckpointHistory,
 }
 
 /// What is known of all cells together.
@@ -52,15 +52,15 @@ impl CellSums {
 
 impl Replica {
     #[must_use]
-    pub fn state(&self) -> Arc<State> {
+    pub fn state(&self) -> Arc<RealmState> {
         Arc::clone(&self.state)
     }
 
     /// A state that was not built from a log.
-    pub(crate) fn holding(state: State) -> Self {
+    pub(crate) fn holding(state: RealmState) -> Self {
         let mut sums = CellSums::default();
         cells(&state).for_each(|(key, cell)| sums.add(&key, &cell));
-        Self { state: Arc::new(state), sums, written: 0, checkpoints: Checkpoints::from_here_on() }
+        Self { state: Arc::new(state), sums, written: 0, checkpoints: CheckpointHistory::from_here_on() }
     }
 
     /// The encoded size of the state.
@@ -72,11 +72,11 @@ impl Replica {
         self.written
     }
 
-    pub(crate) fn view(&self) -> &State {
+    pub(crate) fn view(&self) -> &RealmState {
         &self.state
     }
 
-    pub(crate) fn checkpoints(&self) -> &Checkpoints {
+    pub(crate) fn checkpoints(&self) -> &CheckpointHistory {
         &self.checkpoints
     }
 }
@@ -91,41 +91,41 @@ fn encoded<T>(result: Result<T, CodecError>) -> T {
 }
 
 /// The encoded size of a value as a cell. `None` if it does not fit into one.
-pub(crate) fn cell_size(cell: &Cell) -> Option<usize> {
-    codec::encode(CELL, cell).ok().map(|bytes| bytes.len())
+pub(crate) fn cell_size(cell: &StateCell) -> Option<usize> {
+    codec::encode(CELL_KIND, cell).ok().map(|bytes| bytes.len())
 }
 
-fn cell_bytes(state: &State, key: &CellKey) -> Option<Vec<u8>> {
-    state.cell(key).map(|cell| encoded(codec::encode(CELL, &cell)))
+fn cell_bytes(state: &RealmState, key: &CellKey) -> Option<Vec<u8>> {
+    state.cell(key).map(|cell| encoded(codec::encode(CELL_KIND, &cell)))
 }
 
 fn with_bytes(key: CellKey) -> (Vec<u8>, CellKey) {
-    (encoded(codec::encode(KEY, &key)), key)
+    (encoded(codec::encode(KEY_KIND, &key)), key)
 }
 
 /// The keys of the users' cells, in the order of their bytes.
-fn user_keys(state: &State) -> impl Iterator<Item = (Vec<u8>, CellKey)> + Send + '_ {
+fn user_keys(state: &RealmState) -> impl Iterator<Item = (Vec<u8>, CellKey)> + Send + '_ {
     state.user_cell_keys().into_iter().map(|keys| keys.map(with_bytes)).kmerge()
 }
 
-fn cells(state: &State) -> impl Iterator<Item = (Vec<u8>, Vec<u8>)> + Send + '_ {
+fn cells(state: &RealmState) -> impl Iterator<Item = (Vec<u8>, Vec<u8>)> + Send + '_ {
     let mut others: Vec<_> =
         state.realm_cell_keys().map(with_bytes).update(|(bytes, _)| bytes.shrink_to_fit()).collect();
     others.sort();
     user_keys(state).merge(others).filter_map(|(bytes, key)| Some((bytes, cell_bytes(state, &key)?)))
 }
 
-impl Machine for Replica {
-    type Command = Batch;
-    type Outcome = Outcomes;
+impl StateMachine for Replica {
+    type Command = CommandBatch;
+    type Outcome = BatchOutcomes;
 
     fn empty() -> Self {
-        Self { checkpoints: Checkpoints::from_the_beginning(), ..Self::holding(State::default()) }
+        Self { checkpoints: CheckpointHistory::from_the_beginning(), ..Self::holding(RealmState::default()) }
     }
 
     /// Users' cells that are the same in both states stay where they are. Otherwise a node that has fallen behind would need
     /// memory for two states.
-    fn restore(&self, cells: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Result<Self, MachineError> {
+    fn restore(&self, cells: impl Iterator<Item = (Vec<u8>, Vec<u8>)>) -> Result<Self, StateMachineError> {
         let mut state = self.state.users_only();
         let mut present = user_keys(&self.state).peekable();
         // These cells exist even before anything was applied.
@@ -136,26 +136,26 @@ impl Machine for Replica {
             }
             let is_present = present.next_if(|(own, _)| *own == key_bytes).is_some();
             let key: CellKey =
-                codec::decode(KEY, &key_bytes).map_err(|e| MachineError(format!("a key: {e}")))?;
+                codec::decode(KEY_KIND, &key_bytes).map_err(|e| StateMachineError(format!("a key: {e}")))?;
             // A key must have only one encoding. Otherwise a cell could occur twice.
-            if encoded(codec::encode(KEY, &key)) != key_bytes {
-                return Err(MachineError(format!(
+            if encoded(codec::encode(KEY_KIND, &key)) != key_bytes {
+                return Err(StateMachineError(format!(
                     "the cell {key:?} is stored under another form of its key"
                 )));
             }
-            let cell: Cell =
-                codec::decode(CELL, &bytes).map_err(|e| MachineError(format!("the cell {key:?}: {e}")))?;
+            let cell: StateCell = codec::decode(CELL_KIND, &bytes)
+                .map_err(|e| StateMachineError(format!("the cell {key:?}: {e}")))?;
             let before = cell_bytes(&state, &key);
             if let Some(before) = before.as_ref().filter(|_| !is_present) {
                 sums.remove(&key_bytes, before);
             }
             sums.add(&key_bytes, &bytes);
             if before != Some(bytes) {
-                state.restore_cell(key, cell).map_err(|e| MachineError(e.to_string()))?;
+                state.restore_cell(key, cell).map_err(|e| StateMachineError(e.to_string()))?;
             }
         }
         present.for_each(|(_, gone)| state.remove_user_cell(&gone));
-        let checkpoints = Checkpoints::from_here_on();
+        let checkpoints = CheckpointHistory::from_here_on();
         Ok(Self { state: Arc::new(state), sums, written: self.written, checkpoints })
     }
 
@@ -171,7 +171,7 @@ impl Machine for Replica {
         self.state.level().number()
     }
 
-    fn apply(&mut self, position: Position, batch: Batch) -> Outcomes {
+    fn apply(&mut self, position: CommandPosition, batch: CommandBatch) -> BatchOutcomes {
         self.checkpoints.reach(position.index, self.sums.digest);
         let before = Arc::clone(&self.state);
         let state = Arc::make_mut(&mut self.state);
@@ -183,7 +183,7 @@ impl Machine for Replica {
             touched.extend(applied.touched);
         }
         for cell_key in touched {
-            let key = encoded(codec::encode(KEY, &cell_key));
+            let key = encoded(codec::encode(KEY_KIND, &cell_key));
             if let Some(old) = cell_bytes(&before, &cell_key) {
                 self.sums.remove(&key, &old);
             }
@@ -192,11 +192,11 @@ impl Machine for Replica {
                 self.written += (key.len() + new.len()) as u64;
             }
         }
-        Outcomes(outcomes)
+        BatchOutcomes(outcomes)
     }
 
-    fn blank() -> Outcomes {
-        Outcomes(Vec::new())
+    fn blank() -> BatchOutcomes {
+        BatchOutcomes(Vec::new())
     }
 }
 
@@ -205,7 +205,7 @@ mod tests {
     use super::*;
     use passquorum_domain::authentication::credential::{Credential, CredentialKind};
     use passquorum_domain::config::RealmConfig;
-    use passquorum_domain::state::Totals;
+    use passquorum_domain::state::RealmCounters;
     use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
     use passquorum_domain::state::command::{Action, Command, CreateRealm, NewNode};
     use passquorum_domain::state::instance::KeyWrap;
@@ -261,7 +261,7 @@ mod tests {
                 let number = index * 10 + n;
                 command(number, if index == 1 { create() } else { some_action(number) })
             });
-            replica.apply(Position { term: 1, index }, Batch(commands.collect()));
+            replica.apply(CommandPosition { term: 1, index }, CommandBatch(commands.collect()));
             assert_eq!(replica.digest(), CellsDigest::of(replica.cells()), "entry {index}");
         }
         let restored = Replica::empty().restore(replica.cells()).unwrap();
@@ -291,7 +291,7 @@ mod tests {
                 .push(command(number + 1, Action::RememberPasswords { subject, newest, keep, long: None }));
         }
         let mut replica = Replica::empty();
-        replica.apply(Position { term: 1, index: 1 }, Batch(commands));
+        replica.apply(CommandPosition { term: 1, index: 1 }, CommandBatch(commands));
         replica
     }
 
@@ -327,10 +327,14 @@ mod tests {
     #[test]
     fn a_key_in_another_form_than_its_own_is_no_state() {
         // bincode also accepts a longer encoding of a number: 251 means that two bytes follow.
-        let longer = codec::encode(KEY, &(251_u8, 2_u8, 0_u8)).unwrap();
-        assert_eq!(codec::decode::<CellKey>(KEY, &longer), Ok(CellKey::Totals), "else this tests nothing");
-        let cell = codec::encode(CELL, &Cell::Totals(Totals::default())).unwrap();
-        let own = codec::encode(KEY, &CellKey::Totals).unwrap();
+        let longer = codec::encode(KEY_KIND, &(251_u8, 2_u8, 0_u8)).unwrap();
+        assert_eq!(
+            codec::decode::<CellKey>(KEY_KIND, &longer),
+            Ok(CellKey::Totals),
+            "else this tests nothing"
+        );
+        let cell = codec::encode(CELL_KIND, &StateCell::Totals(RealmCounters::default())).unwrap();
+        let own = codec::encode(KEY_KIND, &CellKey::Totals).unwrap();
         assert!(Replica::empty().restore([(own, cell.clone())].into_iter()).is_ok());
         assert!(Replica::empty().restore([(longer, cell)].into_iter()).is_err());
     }

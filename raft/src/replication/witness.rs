@@ -5,43 +5,43 @@
 
 use crate::types::TypeConfig;
 use crate::wire::incarnation::Incarnation;
-use crate::wire::introduction::{Introduction, Objection, Reach};
+use crate::wire::introduction::{HighWaterMark, IntroductionRefusal, IntroductionRequest};
 use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse};
 use openraft::{LogId, Vote};
 use passquorum_domain::types::ids::NodeId;
-use passquorum_storage::codec::Kind;
-use passquorum_storage::{Durability, Records, StoreError};
+use passquorum_storage::codec::PayloadKind;
+use passquorum_storage::{Durability, MemberRecords, StoreError};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-const PEERS: Kind = Kind::new(142, 1);
+const PEERS_KIND: PayloadKind = PayloadKind::new(142, 1);
 const PEERS_NAME: &str = "peers";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-struct Memory {
+struct PeerRecord {
     incarnation: Option<Incarnation>,
-    reach: Reach,
+    reach: HighWaterMark,
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct Witnesses(Mutex<Book>);
+pub(crate) struct WitnessTable(Mutex<WitnessTableState>);
 
 #[derive(Debug, Default)]
-struct Book {
-    peers: BTreeMap<NodeId, Memory>,
+struct WitnessTableState {
+    peers: BTreeMap<NodeId, PeerRecord>,
     unsaved: bool,
 }
 
-impl Witnesses {
+impl WitnessTable {
     /// Reads what was on disk when this member started.
-    pub(crate) fn load(records: &Records) -> Result<Self, StoreError> {
-        let peers = records.read(PEERS, PEERS_NAME)?.unwrap_or_default();
-        Ok(Self(Mutex::new(Book { peers, unsaved: false })))
+    pub(crate) fn load(records: &MemberRecords) -> Result<Self, StoreError> {
+        let peers = records.read(PEERS_KIND, PEERS_NAME)?.unwrap_or_default();
+        Ok(Self(Mutex::new(WitnessTableState { peers, unsaved: false })))
     }
 
     /// Writes new information. The next durable write of the log includes it.
-    pub(crate) fn save(&self, records: &Records) -> Result<(), StoreError> {
+    pub(crate) fn save(&self, records: &MemberRecords) -> Result<(), StoreError> {
         let peers = {
             let mut book = self.book();
             if !std::mem::take(&mut book.unsaved) {
@@ -49,22 +49,26 @@ impl Witnesses {
             }
             book.peers.clone()
         };
-        records.write(PEERS, PEERS_NAME, &peers, Durability::Buffered)
+        records.write(PEERS_KIND, PEERS_NAME, &peers, Durability::Buffered)
     }
 
-    fn book(&self) -> MutexGuard<'_, Book> {
+    fn book(&self) -> MutexGuard<'_, WitnessTableState> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Checks a member that introduces itself, and remembers its incarnation if there is no objection.
-    pub(crate) fn recognise(&self, node: NodeId, introduction: &Introduction) -> Result<(), Objection> {
+    pub(crate) fn recognise(
+        &self,
+        node: NodeId,
+        introduction: &IntroductionRequest,
+    ) -> Result<(), IntroductionRefusal> {
         let mut book = self.book();
         let memory = book.peers.entry(node).or_default();
         if memory.incarnation.is_some_and(|incarnation| !introduction.incarnations.follow(incarnation)) {
-            return Err(Objection::OtherLife);
+            return Err(IntroductionRefusal::IncarnationMismatch);
         }
         if introduction.reach < memory.reach {
-            return Err(Objection::Behind);
+            return Err(IntroductionRefusal::Behind);
         }
         memory.incarnation = introduction.incarnations.last();
         book.unsaved = true;
@@ -73,13 +77,13 @@ impl Witnesses {
 
     /// Records the vote of a peer.
     pub(crate) fn voted(&self, node: NodeId, vote: &Vote<u64>) {
-        self.reached(node, Reach { leader: *vote.leader_id(), log: None });
+        self.reached(node, HighWaterMark { leader: *vote.leader_id(), log: None });
     }
 
     /// Records that a peer leads, and how far its log is committed. A leader reports only commits that are durable on
     /// its own disk.
     pub(crate) fn led(&self, node: NodeId, vote: Vote<u64>, commit: Option<LogId<u64>>) {
-        self.reached(node, Reach { leader: *vote.leader_id(), log: commit });
+        self.reached(node, HighWaterMark { leader: *vote.leader_id(), log: commit });
     }
 
     /// Records a peer's answer to an append. Returns false if the peer lacks entries that it had confirmed to this
@@ -103,11 +107,11 @@ impl Witnesses {
             }
             AppendEntriesResponse::HigherVote(_) => return true,
         };
-        self.reached(node, Reach { leader, log });
+        self.reached(node, HighWaterMark { leader, log });
         true
     }
 
-    fn reached(&self, node: NodeId, reach: Reach) {
+    fn reached(&self, node: NodeId, reach: HighWaterMark) {
         let mut book = self.book();
         let memory = book.peers.entry(node).or_default();
         if reach > memory.reach {
@@ -120,16 +124,21 @@ impl Witnesses {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::wire::incarnation::Incarnations;
+    use crate::wire::incarnation::IncarnationHistory;
     use openraft::CommittedLeaderId;
 
     fn log(term: u64, index: u64) -> Option<LogId<u64>> {
         Some(LogId::new(CommittedLeaderId::new(term, 1), index))
     }
 
-    fn introduce(witnesses: &Witnesses, term: u64, log: Option<LogId<u64>>) -> Result<(), Objection> {
-        let reach = Reach::of_disk(Some(Vote::new(term, 1)), log, None);
-        witnesses.recognise(NodeId(2), &Introduction { incarnations: Incarnations::default(), reach })
+    fn introduce(
+        witnesses: &WitnessTable,
+        term: u64,
+        log: Option<LogId<u64>>,
+    ) -> Result<(), IntroductionRefusal> {
+        let reach = HighWaterMark::of_disk(Some(Vote::new(term, 1)), log, None);
+        witnesses
+            .recognise(NodeId(2), &IntroductionRequest { incarnations: IncarnationHistory::default(), reach })
     }
 
     fn append(prev: Option<LogId<u64>>) -> AppendEntriesRequest<TypeConfig> {
@@ -143,29 +152,29 @@ mod tests {
 
     #[test]
     fn a_member_that_lacks_what_it_confirmed_is_recognised() {
-        let all = Witnesses::default();
+        let all = WitnessTable::default();
         assert!(all.appended(NodeId(2), &append(log(3, 10)), &AppendEntriesResponse::Success));
-        assert_eq!(introduce(&all, 3, log(3, 9)), Err(Objection::Behind), "its log is shorter");
-        assert_eq!(introduce(&all, 2, log(3, 10)), Err(Objection::Behind), "its vote is older");
+        assert_eq!(introduce(&all, 3, log(3, 9)), Err(IntroductionRefusal::Behind), "its log is shorter");
+        assert_eq!(introduce(&all, 2, log(3, 10)), Err(IntroductionRefusal::Behind), "its vote is older");
         assert_eq!(introduce(&all, 3, log(3, 10)), Ok(()));
         assert_eq!(introduce(&all, 3, log(3, 11)), Ok(()));
         assert_eq!(introduce(&all, 4, log(2, 5)), Ok(()), "a later leader may have cut its log");
         all.voted(NodeId(2), &Vote::new(5, 1));
-        assert_eq!(introduce(&all, 4, log(3, 11)), Err(Objection::Behind), "it forgot a vote");
+        assert_eq!(introduce(&all, 4, log(3, 11)), Err(IntroductionRefusal::Behind), "it forgot a vote");
     }
 
     #[test]
     fn what_a_snapshot_holds_is_not_missing_from_a_log_that_ends_before_it() {
         let vote = Some(Vote::new(3, 1));
-        let confirmed = Reach { leader: *Vote::new(3, 1).leader_id(), log: log(3, 10) };
-        assert!(Reach::of_disk(vote, log(3, 7), log(3, 10)) >= confirmed);
-        assert!(Reach::of_disk(vote, log(3, 10), log(3, 7)) >= confirmed);
-        assert!(Reach::of_disk(vote, log(3, 7), log(3, 9)) < confirmed);
+        let confirmed = HighWaterMark { leader: *Vote::new(3, 1).leader_id(), log: log(3, 10) };
+        assert!(HighWaterMark::of_disk(vote, log(3, 7), log(3, 10)) >= confirmed);
+        assert!(HighWaterMark::of_disk(vote, log(3, 10), log(3, 7)) >= confirmed);
+        assert!(HighWaterMark::of_disk(vote, log(3, 7), log(3, 9)) < confirmed);
     }
 
     #[test]
     fn a_conflict_is_possible_only_where_nothing_was_confirmed_to_the_same_leader() {
-        let all = Witnesses::default();
+        let all = WitnessTable::default();
         let conflict = AppendEntriesResponse::Conflict;
         assert!(all.appended(NodeId(2), &append(log(3, 10)), &conflict));
         assert!(all.appended(NodeId(2), &append(log(2, 7)), &AppendEntriesResponse::Success));

@@ -7,16 +7,16 @@
 //! A node in the perimeter opens no connections. Each voter opens one to it, and the node sends its requests over that. It
 //! cannot reach a voter without such a connection.
 
-use super::frame::{self, Refusal, Tag};
-use super::gate::Gate;
+use super::frame::{self, FrameTag, PeerRefusal};
+use super::gate::PeerGate;
 use super::identity::PeerIdentity;
 use super::refuse::refuse;
-use super::request::{Class, MAX_ANSWER, Request};
+use super::request::{ConnectionClass, MAX_RESPONSE_BYTES, PeerRequestKind};
 use super::tls::{PeerTls, peer_of};
 use crate::net::{BoxStream, Net};
 use bytes::Bytes;
-use passquorum_domain::rate_limit::{Limit, Refusals};
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
@@ -31,20 +31,20 @@ use tokio_rustls::TlsStream;
 use zeroize::Zeroize;
 
 /// The time limit for connecting, the handshake and the server's welcome together.
-const DIAL: Duration = Duration::from_secs(3);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(3);
 /// How often a connection with unanswered calls is probed.
-const PROBE: Duration = Duration::from_millis(500);
+const PROBE_INTERVAL: Duration = Duration::from_millis(500);
 /// A connection with an unanswered call is closed after twice this time without any data.
-const SILENCE: Duration = Duration::from_millis(1500);
+const IO_TIMEOUT: Duration = Duration::from_millis(1500);
 /// After this many probe intervals without a call, a connection is closed.
-const IDLE_PROBES: u32 = 120;
+const MAX_IDLE_TICKS: u32 = 120;
 /// After this many probe intervals without a call, a connection that a voter opened for this node is probed, so that
 /// the voter knows that the node is up.
-const LENT_PROBES: u32 = 10;
+const REVERSE_KEEPALIVE_TICKS: u32 = 10;
 /// The most calls that wait for the connection. Further ones are refused at once.
-const QUEUE: usize = 1024;
+const MAX_QUEUED_CALLS: usize = 1024;
 /// How many bytes are combined into one write.
-const BATCH: usize = 64 * 1024;
+const WRITE_BATCH_BYTES: usize = 64 * 1024;
 
 /// Why a call has no answer.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -59,44 +59,44 @@ pub(crate) enum CallError {
     #[error("sent, but not answered")]
     Lost,
     #[error("refused: {0}")]
-    Refused(#[from] Refusal),
+    Refused(#[from] PeerRefusal),
 }
 
-const QUEUED: u8 = 0;
-const SENT: u8 = 1;
-const ABANDONED: u8 = 2;
+const CALL_QUEUED: u8 = 0;
+const CALL_SENT: u8 = 1;
+const CALL_ABANDONED: u8 = 2;
 
-struct Call {
-    request: Request,
+struct QueuedCall {
+    request: PeerRequestKind,
     payload: Bytes,
     fate: Arc<AtomicU8>,
-    reply: Reply,
+    reply: ResponseSender,
 }
 
-type Reply = oneshot::Sender<Result<Vec<u8>, CallError>>;
+type ResponseSender = oneshot::Sender<Result<Vec<u8>, CallError>>;
 
-struct Link {
+struct PeerLink {
     address: String,
-    calls: mpsc::Sender<Call>,
+    calls: mpsc::Sender<QueuedCall>,
 }
 
 /// All peers that this node calls.
-pub(crate) struct Peers {
+pub(crate) struct PeerPool {
     net: Arc<dyn Net>,
     tls: Arc<PeerTls>,
-    links: Mutex<BTreeMap<(NodeId, Class), Link>>,
+    links: Mutex<BTreeMap<(NodeId, ConnectionClass), PeerLink>>,
     outcast: watch::Sender<bool>,
     /// The voters whose connections this node uses, if it opens none itself.
     lenders: watch::Sender<BTreeSet<NodeId>>,
-    refusals: Arc<Refusals>,
-    pub(crate) gate: Gate,
+    refusals: Arc<RefusalCounters>,
+    pub(crate) gate: PeerGate,
 }
 
-impl Peers {
-    pub(crate) fn new(net: Arc<dyn Net>, tls: Arc<PeerTls>, refusals: Arc<Refusals>) -> Self {
+impl PeerPool {
+    pub(crate) fn new(net: Arc<dyn Net>, tls: Arc<PeerTls>, refusals: Arc<RefusalCounters>) -> Self {
         let outcast = watch::Sender::new(false);
         let lenders = watch::Sender::new(BTreeSet::new());
-        Self { net, tls, links: Mutex::default(), outcast, lenders, refusals, gate: Gate::default() }
+        Self { net, tls, links: Mutex::default(), outcast, lenders, refusals, gate: PeerGate::default() }
     }
 
     /// Sends a request to a peer and waits for the answer for at most `within`. May be cancelled at any time.
@@ -104,7 +104,7 @@ impl Peers {
         &self,
         peer: NodeId,
         address: &str,
-        request: Request,
+        request: PeerRequestKind,
         payload: Bytes,
         within: Duration,
     ) -> Result<Vec<u8>, CallError> {
@@ -115,15 +115,15 @@ impl Peers {
             return Err(CallError::NotSent(format!("node {peer} has not confirmed this node's data yet")));
         }
         let (reply, answer) = oneshot::channel();
-        let fate = Arc::new(AtomicU8::new(QUEUED));
-        let call = Call { request, payload, fate: Arc::clone(&fate), reply };
+        let fate = Arc::new(AtomicU8::new(CALL_QUEUED));
+        let call = QueuedCall { request, payload, fate: Arc::clone(&fate), reply };
         let Some(queue) = self.queue(peer, address, request.class()) else {
             return Err(CallError::NotSent(format!("node {peer} has not connected to this node")));
         };
         match queue.try_send(call) {
             Ok(()) => {}
             Err(TrySendError::Full(_)) => {
-                refuse(&self.refusals, Limit::PeerCalls);
+                refuse(&self.refusals, LimitKind::PeerCalls);
                 return Err(CallError::Busy);
             }
             Err(TrySendError::Closed(_)) => return Err(CallError::NotSent("the node is stopping".into())),
@@ -131,12 +131,12 @@ impl Peers {
         match timeout(within, answer).await {
             Ok(answer) => {
                 let answer = answer.unwrap_or(Err(CallError::Lost));
-                if answer == Err(CallError::Refused(Refusal::Removed)) {
+                if answer == Err(CallError::Refused(PeerRefusal::Removed)) {
                     self.outcast.send_if_modified(|outcast| !std::mem::replace(outcast, true));
                 }
                 answer
             }
-            Err(_) if fate.swap(ABANDONED, Ordering::SeqCst) == SENT => Err(CallError::Lost),
+            Err(_) if fate.swap(CALL_ABANDONED, Ordering::SeqCst) == CALL_SENT => Err(CallError::Lost),
             Err(_) => Err(CallError::NotSent(format!("node {peer} at {address} was not reached in time"))),
         }
     }
@@ -158,52 +158,52 @@ impl Peers {
         matches!(kind, Some(io::ErrorKind::ConnectionRefused | io::ErrorKind::ConnectionReset))
     }
 
-    fn links(&self) -> MutexGuard<'_, BTreeMap<(NodeId, Class), Link>> {
+    fn links(&self) -> MutexGuard<'_, BTreeMap<(NodeId, ConnectionClass), PeerLink>> {
         self.links.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Whether this node opens connections.
     fn dials(&self) -> bool {
-        self.tls.identity().role != Role::DmzLearner
+        self.tls.identity().role != NodeRole::DmzLearner
     }
 
     /// The queue for calls to a peer, or `None` if the peer cannot be reached.
-    fn queue(&self, peer: NodeId, address: &str, class: Class) -> Option<mpsc::Sender<Call>> {
+    fn queue(&self, peer: NodeId, address: &str, class: ConnectionClass) -> Option<mpsc::Sender<QueuedCall>> {
         let mut links = self.links();
         if !self.dials() {
-            return links.get(&(peer, LENT)).map(|link| link.calls.clone());
+            return links.get(&(peer, REVERSE_STREAM_CLASS)).map(|link| link.calls.clone());
         }
         if let Some(link) = links.get(&(peer, class)).filter(|link| link.address == address) {
             return Some(link.calls.clone());
         }
-        let (calls, queue) = mpsc::channel(QUEUE);
+        let (calls, queue) = mpsc::channel(MAX_QUEUED_CALLS);
         tokio::spawn(self.dialer(peer, address).run(queue));
-        links.insert((peer, class), Link { address: address.to_owned(), calls: calls.clone() });
+        links.insert((peer, class), PeerLink { address: address.to_owned(), calls: calls.clone() });
         Some(calls)
     }
 
-    fn dialer(&self, peer: NodeId, address: &str) -> Dialer {
+    fn dialer(&self, peer: NodeId, address: &str) -> PeerDialer {
         let net = Arc::clone(&self.net);
         let tls = Arc::clone(&self.tls);
-        Dialer { peer, address: address.to_owned(), net, tls }
+        PeerDialer { peer, address: address.to_owned(), net, tls }
     }
 
     /// Opens a connection that a node in the perimeter will use for its requests.
-    pub(crate) async fn open(&self, peer: NodeId, address: &str) -> Result<Connected, CallError> {
-        let dialed = timeout(DIAL, self.dialer(peer, address).dial()).await;
+    pub(crate) async fn open(&self, peer: NodeId, address: &str) -> Result<PeerConnection, CallError> {
+        let dialed = timeout(CONNECT_TIMEOUT, self.dialer(peer, address).dial()).await;
         dialed.unwrap_or_else(|_| Err(CallError::NotSent("connecting took too long".into())))
     }
 
     /// Sends requests over a connection that a voter has opened, until it ends.
-    pub(crate) async fn borrow(&self, stream: Connected) -> io::Result<()> {
+    pub(crate) async fn borrow(&self, stream: PeerConnection) -> io::Result<()> {
         let lender = stream.peer.node;
         // Dropped after the queue, so that it sees the closed queue.
         let _loan = ReverseStreamGuard(self);
-        let (calls, mut queue) = mpsc::channel(QUEUE);
+        let (calls, mut queue) = mpsc::channel(MAX_QUEUED_CALLS);
         // This ends the earlier connection from the same voter.
-        self.links().insert((lender, LENT), Link { address: String::new(), calls });
+        self.links().insert((lender, REVERSE_STREAM_CLASS), PeerLink { address: String::new(), calls });
         self.count_lenders();
-        Session::new(stream, Idle::Probed).run(None, &mut queue).await;
+        PeerSession::new(stream, IdlePolicy::KeepAlive).run(None, &mut queue).await;
         queue.close();
         let error = CallError::NotSent(format!("the connection from node {lender} has ended"));
         refuse_all(&mut queue, &error);
@@ -211,7 +211,8 @@ impl Peers {
     }
 
     fn count_lenders(&self) {
-        let lenders = self.links().keys().filter(|key| key.1 == LENT).map(|key| key.0).collect();
+        let lenders =
+            self.links().keys().filter(|key| key.1 == REVERSE_STREAM_CLASS).map(|key| key.0).collect();
         self.lenders.send_replace(lenders);
     }
 
@@ -222,10 +223,10 @@ impl Peers {
 }
 
 /// Connections from voters have only one class, and all requests of the node use it.
-const LENT: Class = Class::Forward;
+const REVERSE_STREAM_CLASS: ConnectionClass = ConnectionClass::Forward;
 
 /// Removes a voter's connection from the list when it ends.
-struct ReverseStreamGuard<'a>(&'a Peers);
+struct ReverseStreamGuard<'a>(&'a PeerPool);
 
 impl Drop for ReverseStreamGuard<'_> {
     fn drop(&mut self) {
@@ -235,26 +236,26 @@ impl Drop for ReverseStreamGuard<'_> {
 }
 
 /// Refuses all calls in a queue that were not sent.
-fn refuse_all(calls: &mut mpsc::Receiver<Call>, error: &CallError) {
+fn refuse_all(calls: &mut mpsc::Receiver<QueuedCall>, error: &CallError) {
     while let Ok(call) = calls.try_recv() {
         drop(call.reply.send(Err(error.clone())));
     }
 }
 
-struct Dialer {
+struct PeerDialer {
     peer: NodeId,
     address: String,
     net: Arc<dyn Net>,
     tls: Arc<PeerTls>,
 }
 
-impl Dialer {
-    async fn run(self, mut calls: mpsc::Receiver<Call>) {
+impl PeerDialer {
+    async fn run(self, mut calls: mpsc::Receiver<QueuedCall>) {
         while let Some(first) = calls.recv().await {
-            let dialed = timeout(DIAL, self.dial()).await;
+            let dialed = timeout(CONNECT_TIMEOUT, self.dial()).await;
             let error = match dialed {
                 Ok(Ok(stream)) => {
-                    Session::new(stream, Idle::Closes).run(Some(first), &mut calls).await;
+                    PeerSession::new(stream, IdlePolicy::Close).run(Some(first), &mut calls).await;
                     continue;
                 }
                 Ok(Err(error)) => error,
@@ -266,7 +267,7 @@ impl Dialer {
         }
     }
 
-    async fn dial(&self) -> Result<Connected, CallError> {
+    async fn dial(&self) -> Result<PeerConnection, CallError> {
         let not_sent = |e: io::Error| CallError::NotSent(e.to_string());
         let stream = self.net.dial(&self.address).await.map_err(not_sent)?;
         let stream = self.tls.connect(self.peer, stream).await.map_err(not_sent)?;
@@ -275,12 +276,12 @@ impl Dialer {
             return Err(CallError::NotSent(format!("{identity} answers at {}", self.address)));
         }
         let (reader, writer) = tokio::io::split(stream);
-        let mut reader = BufReader::with_capacity(BATCH, reader);
+        let mut reader = BufReader::with_capacity(WRITE_BATCH_BYTES, reader);
         let head = frame::read_head(&mut reader).await.map_err(not_sent)?;
         let payload = frame::read_payload(&mut reader, head, 1).await.map_err(not_sent)?;
         match head.tag {
-            Tag::Welcome => Ok(Connected { peer: identity, reader, writer }),
-            Tag::Refused => Err(CallError::Refused(believed(&payload, identity.role))),
+            FrameTag::Welcome => Ok(PeerConnection { peer: identity, reader, writer }),
+            FrameTag::Refused => Err(CallError::Refused(believed(&payload, identity.role))),
             other => Err(CallError::NotSent(format!("the peer began with {other:?}"))),
         }
     }
@@ -288,15 +289,15 @@ impl Dialer {
 
 /// Reads a refusal. Only a voter is believed when it says that this node was removed. Otherwise an attacker with a
 /// learner's certificate could make voters leave.
-fn believed(payload: &[u8], peer: Role) -> Refusal {
-    match Refusal::of(payload) {
-        Refusal::Removed if peer != Role::Voter => Refusal::NotRunning,
+fn believed(payload: &[u8], peer: NodeRole) -> PeerRefusal {
+    match PeerRefusal::of(payload) {
+        PeerRefusal::Removed if peer != NodeRole::Voter => PeerRefusal::NotRunning,
         refusal => refusal,
     }
 }
 
 /// A connection to a known peer, after the welcome.
-pub(crate) struct Connected {
+pub(crate) struct PeerConnection {
     pub(crate) peer: PeerIdentity,
     pub(crate) reader: BufReader<tokio::io::ReadHalf<TlsStream<BoxStream>>>,
     pub(crate) writer: tokio::io::WriteHalf<TlsStream<BoxStream>>,
@@ -304,26 +305,26 @@ pub(crate) struct Connected {
 
 /// What happens to a connection without calls.
 #[derive(Debug, Clone, Copy)]
-enum Idle {
+enum IdlePolicy {
     /// It is closed, and can be opened again.
-    Closes,
+    Close,
     /// It is probed, because the voter opened it for this node.
-    Probed,
+    KeepAlive,
 }
 
 /// One connection.
-struct Session {
-    stream: Connected,
-    idle: Idle,
-    waiting: Waiting,
+struct PeerSession {
+    stream: PeerConnection,
+    idle: IdlePolicy,
+    waiting: PendingCalls,
 }
 
 /// The calls that were sent and are not answered yet.
 #[derive(Default)]
-struct Waiting(Mutex<BTreeMap<u64, Reply>>);
+struct PendingCalls(Mutex<BTreeMap<u64, ResponseSender>>);
 
-impl Waiting {
-    fn replies(&self) -> MutexGuard<'_, BTreeMap<u64, Reply>> {
+impl PendingCalls {
+    fn replies(&self) -> MutexGuard<'_, BTreeMap<u64, ResponseSender>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -332,13 +333,13 @@ impl Waiting {
     }
 }
 
-impl Session {
-    fn new(stream: Connected, idle: Idle) -> Self {
-        Self { stream, idle, waiting: Waiting::default() }
+impl PeerSession {
+    fn new(stream: PeerConnection, idle: IdlePolicy) -> Self {
+        Self { stream, idle, waiting: PendingCalls::default() }
     }
 
-    async fn run(self, first: Option<Call>, calls: &mut mpsc::Receiver<Call>) {
-        let Self { stream: Connected { peer, mut reader, mut writer }, idle, waiting } = self;
+    async fn run(self, first: Option<QueuedCall>, calls: &mut mpsc::Receiver<QueuedCall>) {
+        let Self { stream: PeerConnection { peer, mut reader, mut writer }, idle, waiting } = self;
         let ended = tokio::select! {
             biased;
             ended = read_answers(&mut reader, peer.role, &waiting) => ended,
@@ -355,8 +356,8 @@ impl Session {
 
 async fn read_answers(
     reader: &mut (impl AsyncRead + Unpin),
-    peer: Role,
-    waiting: &Waiting,
+    peer: NodeRole,
+    waiting: &PendingCalls,
 ) -> io::Result<()> {
     loop {
         let head = {
@@ -364,17 +365,17 @@ async fn read_answers(
             tokio::pin!(reading);
             let mut asked = false;
             loop {
-                match timeout(SILENCE, &mut reading).await {
+                match timeout(IO_TIMEOUT, &mut reading).await {
                     Ok(head) => break head?,
                     Err(_) if asked => return Err(io::ErrorKind::TimedOut.into()),
                     Err(_) => asked = !waiting.is_empty(),
                 }
             }
         };
-        let payload = timeout(SILENCE, frame::read_payload(reader, head, MAX_ANSWER)).await??;
+        let payload = timeout(IO_TIMEOUT, frame::read_payload(reader, head, MAX_RESPONSE_BYTES)).await??;
         let answer = match head.tag {
-            Tag::Answer => Ok(payload),
-            Tag::Refused => Err(CallError::Refused(believed(&payload, peer))),
+            FrameTag::Response => Ok(payload),
+            FrameTag::Refused => Err(CallError::Refused(believed(&payload, peer))),
             other => return Err(frame::invalid(format!("{other:?} is not an answer"))),
         };
         if let Some(reply) = waiting.replies().remove(&head.id) {
@@ -385,15 +386,15 @@ async fn read_answers(
 
 async fn write_calls(
     writer: &mut (impl AsyncWrite + Unpin),
-    first: Option<Call>,
-    calls: &mut mpsc::Receiver<Call>,
-    waiting: &Waiting,
-    idle: Idle,
+    first: Option<QueuedCall>,
+    calls: &mut mpsc::Receiver<QueuedCall>,
+    waiting: &PendingCalls,
+    idle: IdlePolicy,
 ) -> io::Result<()> {
-    let mut buffer = Vec::with_capacity(BATCH);
+    let mut buffer = Vec::with_capacity(WRITE_BATCH_BYTES);
     let mut id = 0;
     let mut next = first;
-    let mut probes = interval(PROBE);
+    let mut probes = interval(PROBE_INTERVAL);
     probes.set_missed_tick_behavior(MissedTickBehavior::Delay);
     let mut idle_probes: u32 = 0;
     let mut holds_a_step = false;
@@ -402,12 +403,12 @@ async fn write_calls(
         frame::gather(under_way).await;
         while let Some(call) = next {
             id += 1;
-            holds_a_step |= call.request == Request::Gateway;
+            holds_a_step |= call.request == PeerRequestKind::Gateway;
             enqueue(&mut buffer, id, call, waiting);
-            next = if buffer.len() < BATCH { calls.try_recv().ok() } else { None };
+            next = if buffer.len() < WRITE_BATCH_BYTES { calls.try_recv().ok() } else { None };
         }
         if !buffer.is_empty() {
-            timeout(SILENCE, async {
+            timeout(IO_TIMEOUT, async {
                 writer.write_all(&buffer).await?;
                 writer.flush().await
             })
@@ -417,7 +418,7 @@ async fn write_calls(
                 buffer.zeroize();
             }
             buffer.clear();
-            buffer.shrink_to(BATCH);
+            buffer.shrink_to(WRITE_BATCH_BYTES);
         }
         next = tokio::select! {
             biased;
@@ -428,12 +429,12 @@ async fn write_calls(
             _ = probes.tick() => {
                 idle_probes = if waiting.is_empty() { idle_probes + 1 } else { 0 };
                 let probe = match idle {
-                    Idle::Closes if idle_probes > IDLE_PROBES => return Ok(()),
-                    Idle::Closes => idle_probes == 0,
-                    Idle::Probed => idle_probes.is_multiple_of(LENT_PROBES),
+                    IdlePolicy::Close if idle_probes > MAX_IDLE_TICKS => return Ok(()),
+                    IdlePolicy::Close => idle_probes == 0,
+                    IdlePolicy::KeepAlive => idle_probes.is_multiple_of(REVERSE_KEEPALIVE_TICKS),
                 };
                 if probe {
-                    frame::put(&mut buffer, 0, Tag::Request(Request::Ping), &[]);
+                    frame::put(&mut buffer, 0, FrameTag::Request(PeerRequestKind::Ping), &[]);
                 }
                 None
             }
@@ -443,12 +444,13 @@ async fn write_calls(
 
 /// Adds a call to the buffer, unless its caller has gone. Nobody would read the answer, and openraft may already have
 /// sent the same request again.
-fn enqueue(buffer: &mut Vec<u8>, id: u64, call: Call, waiting: &Waiting) {
-    let Call { request, payload, fate, reply } = call;
+fn enqueue(buffer: &mut Vec<u8>, id: u64, call: QueuedCall, waiting: &PendingCalls) {
+    let QueuedCall { request, payload, fate, reply } = call;
     let is_wanted = !reply.is_closed();
-    if is_wanted && fate.compare_exchange(QUEUED, SENT, Ordering::SeqCst, Ordering::SeqCst).is_ok() {
+    if is_wanted && fate.compare_exchange(CALL_QUEUED, CALL_SENT, Ordering::SeqCst, Ordering::SeqCst).is_ok()
+    {
         waiting.replies().insert(id, reply);
-        frame::put(buffer, id, Tag::Request(request), &payload);
+        frame::put(buffer, id, FrameTag::Request(request), &payload);
     }
 }
 
@@ -461,25 +463,30 @@ mod tests {
         let sent = |fate: u8, gone: bool| {
             let (reply, answer) = oneshot::channel();
             let fate = Arc::new(AtomicU8::new(fate));
-            let call = Call { request: Request::Ping, payload: Bytes::new(), fate: Arc::clone(&fate), reply };
+            let call = QueuedCall {
+                request: PeerRequestKind::Ping,
+                payload: Bytes::new(),
+                fate: Arc::clone(&fate),
+                reply,
+            };
             let _answer = (!gone).then_some(answer);
             let mut buffer = Vec::new();
-            let waiting = Waiting::default();
+            let waiting = PendingCalls::default();
             enqueue(&mut buffer, 1, call, &waiting);
-            assert_eq!(fate.load(Ordering::SeqCst) == SENT, !waiting.is_empty());
+            assert_eq!(fate.load(Ordering::SeqCst) == CALL_SENT, !waiting.is_empty());
             !buffer.is_empty()
         };
-        assert!(sent(QUEUED, false));
-        assert!(!sent(QUEUED, true));
-        assert!(!sent(ABANDONED, false));
+        assert!(sent(CALL_QUEUED, false));
+        assert!(!sent(CALL_QUEUED, true));
+        assert!(!sent(CALL_ABANDONED, false));
     }
 
     #[test]
     fn only_a_voter_is_believed_that_this_node_was_removed() {
-        let removed = Refusal::Removed.payload();
-        assert_eq!(believed(&removed, Role::Voter), Refusal::Removed);
-        assert_eq!(believed(&removed, Role::DmzLearner), Refusal::NotRunning);
-        assert_eq!(believed(&removed, Role::SiteLearner), Refusal::NotRunning);
-        assert_eq!(believed(&Refusal::Forbidden.payload(), Role::DmzLearner), Refusal::Forbidden);
+        let removed = PeerRefusal::Removed.payload();
+        assert_eq!(believed(&removed, NodeRole::Voter), PeerRefusal::Removed);
+        assert_eq!(believed(&removed, NodeRole::DmzLearner), PeerRefusal::NotRunning);
+        assert_eq!(believed(&removed, NodeRole::SiteLearner), PeerRefusal::NotRunning);
+        assert_eq!(believed(&PeerRefusal::Forbidden.payload(), NodeRole::DmzLearner), PeerRefusal::Forbidden);
     }
 }

@@ -1,56 +1,56 @@
 //! The frames of the protocol: `length u32 | id u64 | tag u8 | payload`, big-endian. The length is that of the
 //! payload. It is checked against a limit before any memory is allocated.
 
-use super::request::Request;
+use super::request::PeerRequestKind;
 use std::io;
 use tokio::io::{AsyncRead, AsyncReadExt};
 
-const HEADER: usize = 13;
-const ANSWER: u8 = 128;
-const REFUSED: u8 = 129;
-const WELCOME: u8 = 130;
+const HEADER_LEN: usize = 13;
+const TAG_RESPONSE: u8 = 128;
+const TAG_REFUSED: u8 = 129;
+const TAG_WELCOME: u8 = 130;
 
 /// The kind of a frame.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Tag {
-    Request(Request),
-    Answer,
-    /// The refusal of a request, or of the whole connection if it is the first frame. The payload is a [`Refusal`].
+pub(crate) enum FrameTag {
+    Request(PeerRequestKind),
+    Response,
+    /// The refusal of a request, or of the whole connection if it is the first frame. The payload is a [`PeerRefusal`].
     Refused,
     /// The connection was accepted.
     Welcome,
 }
 
-impl Tag {
+impl FrameTag {
     fn number(self) -> u8 {
         match self {
             Self::Request(request) => request.number(),
-            Self::Answer => ANSWER,
-            Self::Refused => REFUSED,
-            Self::Welcome => WELCOME,
+            Self::Response => TAG_RESPONSE,
+            Self::Refused => TAG_REFUSED,
+            Self::Welcome => TAG_WELCOME,
         }
     }
 
     fn of(number: u8) -> Option<Self> {
         match number {
-            ANSWER => Some(Self::Answer),
-            REFUSED => Some(Self::Refused),
-            WELCOME => Some(Self::Welcome),
-            other => Request::of(other).map(Self::Request),
+            TAG_RESPONSE => Some(Self::Response),
+            TAG_REFUSED => Some(Self::Refused),
+            TAG_WELCOME => Some(Self::Welcome),
+            other => PeerRequestKind::of(other).map(Self::Request),
         }
     }
 }
 
 /// Why a peer refused a request. In that case it did nothing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub(crate) enum Refusal {
+pub(crate) enum PeerRefusal {
     /// The sender's role may not send this request.
     #[error("the sender's role may not send this request")]
     Forbidden,
     #[error("the sender was removed from the realm")]
     Removed,
     #[error("the sender belongs to another realm or epoch")]
-    Stranger,
+    ForeignRealm,
     /// The payload cannot be decoded.
     #[error("the request cannot be decoded")]
     Malformed,
@@ -59,15 +59,15 @@ pub(crate) enum Refusal {
     NotRunning,
 }
 
-impl Refusal {
+impl PeerRefusal {
     const ALL: [Self; 5] =
-        [Self::Forbidden, Self::Removed, Self::Stranger, Self::Malformed, Self::NotRunning];
+        [Self::Forbidden, Self::Removed, Self::ForeignRealm, Self::Malformed, Self::NotRunning];
 
     fn number(self) -> u8 {
         match self {
             Self::Forbidden => 1,
             Self::Removed => 2,
-            Self::Stranger => 3,
+            Self::ForeignRealm => 3,
             Self::Malformed => 4,
             Self::NotRunning => 5,
         }
@@ -84,13 +84,13 @@ impl Refusal {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Head {
+pub(crate) struct FrameHeader {
     pub(crate) id: u64,
-    pub(crate) tag: Tag,
+    pub(crate) tag: FrameTag,
     pub(crate) length: usize,
 }
 
-pub(crate) fn put(buffer: &mut Vec<u8>, id: u64, tag: Tag, payload: &[u8]) {
+pub(crate) fn put(buffer: &mut Vec<u8>, id: u64, tag: FrameTag, payload: &[u8]) {
     // Both sides limit payloads to a few MiB, so the length always fits.
     let length = u32::try_from(payload.len()).unwrap_or(u32::MAX);
     buffer.extend_from_slice(&length.to_be_bytes());
@@ -100,12 +100,12 @@ pub(crate) fn put(buffer: &mut Vec<u8>, id: u64, tag: Tag, payload: &[u8]) {
 }
 
 /// Reads the head of a frame. An unknown tag ends the connection, because the next frame cannot be found any more.
-pub(crate) async fn read_head(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<Head> {
-    let mut bytes = [0; HEADER];
+pub(crate) async fn read_head(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<FrameHeader> {
+    let mut bytes = [0; HEADER_LEN];
     stream.read_exact(&mut bytes).await?;
     let [l0, l1, l2, l3, i0, i1, i2, i3, i4, i5, i6, i7, number] = bytes;
-    let tag = Tag::of(number).ok_or_else(|| invalid(format!("unknown tag {number}")))?;
-    Ok(Head {
+    let tag = FrameTag::of(number).ok_or_else(|| invalid(format!("unknown tag {number}")))?;
+    Ok(FrameHeader {
         id: u64::from_be_bytes([i0, i1, i2, i3, i4, i5, i6, i7]),
         tag,
         length: u32::from_be_bytes([l0, l1, l2, l3]) as usize,
@@ -114,7 +114,7 @@ pub(crate) async fn read_head(stream: &mut (impl AsyncRead + Unpin)) -> io::Resu
 
 pub(crate) async fn read_payload(
     stream: &mut (impl AsyncRead + Unpin),
-    head: Head,
+    head: FrameHeader,
     limit: usize,
 ) -> io::Result<Vec<u8>> {
     if head.length > limit {
@@ -125,7 +125,7 @@ pub(crate) async fn read_payload(
     Ok(payload)
 }
 
-pub(crate) fn too_long(head: Head, limit: usize) -> io::Error {
+pub(crate) fn too_long(head: FrameHeader, limit: usize) -> io::Error {
     invalid(format!("{:?} of {} bytes is over its limit of {limit}", head.tag, head.length))
 }
 
@@ -136,8 +136,8 @@ pub(crate) fn invalid(what: String) -> io::Error {
 /// Lets other tasks run before a write if this many requests are under way. A task that hands a frame to the writer wakes it at once,
 /// so under load each frame would otherwise get a system call of its own.
 pub(crate) async fn gather(under_way: usize) {
-    const MANY: usize = 8;
-    if under_way >= MANY {
+    const BUSY_THRESHOLD: usize = 8;
+    if under_way >= BUSY_THRESHOLD {
         tokio::task::yield_now().await;
     }
 }
@@ -149,11 +149,11 @@ mod tests {
     #[tokio::test]
     async fn a_frame_is_read_as_it_was_written_and_its_limit_holds() {
         let mut bytes = Vec::new();
-        put(&mut bytes, 7, Tag::Request(Request::Propose), b"abc");
-        assert_eq!(&bytes[..HEADER], &[0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 7, 8]);
+        put(&mut bytes, 7, FrameTag::Request(PeerRequestKind::Propose), b"abc");
+        assert_eq!(&bytes[..HEADER_LEN], &[0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 7, 8]);
         let mut stream = bytes.as_slice();
         let head = read_head(&mut stream).await.unwrap();
-        assert_eq!(head, Head { id: 7, tag: Tag::Request(Request::Propose), length: 3 });
+        assert_eq!(head, FrameHeader { id: 7, tag: FrameTag::Request(PeerRequestKind::Propose), length: 3 });
         assert!(read_payload(&mut stream, head, 2).await.is_err());
         assert_eq!(read_payload(&mut stream, head, 3).await.unwrap(), b"abc");
     }
@@ -164,13 +164,13 @@ mod tests {
         assert!(read_head(&mut unknown).await.is_err());
         let mut absurd: &[u8] = &[0xff, 0xff, 0xff, 0xff, 0, 0, 0, 0, 0, 0, 0, 1, 1];
         let head = read_head(&mut absurd).await.unwrap();
-        assert!(read_payload(&mut absurd, head, Request::Append.limit()).await.is_err());
+        assert!(read_payload(&mut absurd, head, PeerRequestKind::Append.limit()).await.is_err());
     }
 
     #[test]
     fn a_refusal_comes_back_as_it_was_sent() {
-        for refusal in Refusal::ALL {
-            assert_eq!(Refusal::of(&refusal.payload()), refusal);
+        for refusal in PeerRefusal::ALL {
+            assert_eq!(PeerRefusal::of(&refusal.payload()), refusal);
         }
     }
 }

@@ -1,14 +1,14 @@
 //! Which peers Raft may exchange messages with: none before this member takes part, and afterwards only voters that have
 //! welcomed it.
 
-use super::request::{Class, Request};
+use super::request::{ConnectionClass, PeerRequestKind};
 use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeSet;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 /// The peers with which this member exchanges Raft messages.
 #[derive(Debug, Default)]
-pub(crate) struct Gate(Mutex<GateState>);
+pub(crate) struct PeerGate(Mutex<GateState>);
 
 #[derive(Debug, Default)]
 struct GateState {
@@ -17,7 +17,7 @@ struct GateState {
     waiting: BTreeSet<NodeId>,
 }
 
-impl Gate {
+impl PeerGate {
     fn state(&self) -> MutexGuard<'_, GateState> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -37,8 +37,9 @@ impl Gate {
     }
 
     /// Whether Raft may exchange this request with a peer.
-    pub(crate) fn lets(&self, peer: NodeId, request: Request) -> bool {
-        let of_raft = matches!(request.class(), Class::Raft | Class::Snapshot) || request == Request::Elect;
+    pub(crate) fn lets(&self, peer: NodeId, request: PeerRequestKind) -> bool {
+        let of_raft = matches!(request.class(), ConnectionClass::Raft | ConnectionClass::Snapshot)
+            || request == PeerRequestKind::Elect;
         let state = self.state();
         !of_raft || state.open && !state.waiting.contains(&peer)
     }

@@ -4,43 +4,45 @@
 
 use super::refuse::refuse;
 use passquorum_domain::ports::Clock;
-use passquorum_domain::rate_limit::{Limit, Permit, Refusals, Source, SourceSemaphore, Window};
+use passquorum_domain::rate_limit::{
+    LimitKind, NetworkSource, RefusalCounters, SourcePermit, SourceSemaphore, WindowLimiter,
+};
 use passquorum_domain::types::time::Span;
 use std::net::IpAddr;
 use std::sync::Arc;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 /// The most concurrent handshakes. Further connections have to wait.
-const HANDSHAKES: usize = 64;
+const MAX_HANDSHAKES: usize = 64;
 /// The most concurrent handshakes of one source. All members of a realm may run on one host, each with one connection
 /// for each class.
-const OF_ONE_SOURCE: usize = 32;
-/// How many handshakes of one source may fail within [`FAILURES_WITHIN`].
-const FAILURES: u32 = 30;
-const FAILURES_WITHIN: Span = Span::seconds(1);
+const MAX_HANDSHAKES_PER_SOURCE: usize = 32;
+/// How many handshakes of one source may fail within [`FAILURE_WINDOW`].
+const MAX_FAILURES: u32 = 30;
+const FAILURE_WINDOW: Span = Span::seconds(1);
 
 /// Decides which connections may start their handshake.
 pub(crate) struct HandshakeLimiter {
     handshakes: Arc<Semaphore>,
     places: Arc<SourceSemaphore>,
-    failures: Window,
-    refusals: Arc<Refusals>,
+    failures: WindowLimiter,
+    refusals: Arc<RefusalCounters>,
     clock: Arc<dyn Clock>,
 }
 
 /// A connection that may start its handshake. The caller must report the result.
-pub(crate) struct Admitted {
-    source: Source,
+pub(crate) struct HandshakePermit {
+    source: NetworkSource,
     _room: OwnedSemaphorePermit,
-    _place: Permit,
+    _place: SourcePermit,
 }
 
 impl HandshakeLimiter {
-    pub(crate) fn new(refusals: Arc<Refusals>, clock: Arc<dyn Clock>) -> Arc<Self> {
+    pub(crate) fn new(refusals: Arc<RefusalCounters>, clock: Arc<dyn Clock>) -> Arc<Self> {
         Arc::new(Self {
-            handshakes: Arc::new(Semaphore::new(HANDSHAKES)),
-            places: SourceSemaphore::of_each_source(OF_ONE_SOURCE),
-            failures: Window::new(FAILURES, FAILURES_WITHIN),
+            handshakes: Arc::new(Semaphore::new(MAX_HANDSHAKES)),
+            places: SourceSemaphore::of_each_source(MAX_HANDSHAKES_PER_SOURCE),
+            failures: WindowLimiter::new(MAX_FAILURES, FAILURE_WINDOW),
             refusals,
             clock,
         })
@@ -49,26 +51,26 @@ impl HandshakeLimiter {
     /// Waits until another handshake is allowed. `None` would mean that the semaphore is closed, which never happens.
     pub(crate) async fn room(&self) -> Option<OwnedSemaphorePermit> {
         if self.handshakes.available_permits() == 0 {
-            refuse(&self.refusals, Limit::PeerHandshakes);
+            refuse(&self.refusals, LimitKind::PeerHandshakes);
         }
         Arc::clone(&self.handshakes).acquire_owned().await.ok()
     }
 
     /// Allows a connection from an address to start its handshake, or refuses it.
-    pub(crate) fn admit(&self, room: OwnedSemaphorePermit, address: IpAddr) -> Option<Admitted> {
-        let source = Source::from(address);
+    pub(crate) fn admit(&self, room: OwnedSemaphorePermit, address: IpAddr) -> Option<HandshakePermit> {
+        let source = NetworkSource::from(address);
         let place = match self.failures.refuses(source, self.clock.now()) {
             Some(_) => None,
             None => self.places.take(source),
         };
         if place.is_none() {
-            refuse(&self.refusals, Limit::PeerHandshakes);
+            refuse(&self.refusals, LimitKind::PeerHandshakes);
         }
-        Some(Admitted { source, _room: room, _place: place? })
+        Some(HandshakePermit { source, _room: room, _place: place? })
     }
 
     /// Records a failed handshake.
-    pub(crate) fn failed(&self, admitted: &Admitted) {
+    pub(crate) fn failed(&self, admitted: &HandshakePermit) {
         self.failures.count(admitted.source, self.clock.now());
     }
 }
@@ -83,20 +85,20 @@ mod tests {
         IpAddr::from([192, 0, 2, last])
     }
 
-    async fn admit(limiter: &HandshakeLimiter, last: u8) -> Option<Admitted> {
+    async fn admit(limiter: &HandshakeLimiter, last: u8) -> Option<HandshakePermit> {
         limiter.admit(limiter.room().await.unwrap(), address(last))
     }
 
     #[tokio::test]
     async fn one_address_leaves_places_for_the_others_and_gets_one_more_when_it_gave_one_back() {
-        let refusals = Refusals::new(Arc::new(Hand::default()));
+        let refusals = RefusalCounters::new(Arc::new(Hand::default()));
         let limiter = HandshakeLimiter::new(Arc::clone(&refusals), Arc::new(Hand::default()));
         let mut held = Vec::new();
-        for _ in 0..OF_ONE_SOURCE {
+        for _ in 0..MAX_HANDSHAKES_PER_SOURCE {
             held.push(admit(&limiter, 1).await.unwrap());
         }
         assert!(admit(&limiter, 1).await.is_none());
-        assert_eq!(refusals.count(Limit::PeerHandshakes), 1);
+        assert_eq!(refusals.count(LimitKind::PeerHandshakes), 1);
         assert!(admit(&limiter, 2).await.is_some());
         held.pop();
         assert!(admit(&limiter, 1).await.is_some());
@@ -105,14 +107,15 @@ mod tests {
     #[tokio::test]
     async fn an_address_whose_handshakes_fail_is_turned_away_until_the_second_is_over() {
         let clock = Arc::new(Hand::default());
-        let limiter = HandshakeLimiter::new(Refusals::new(Arc::clone(&clock) as _), Arc::clone(&clock) as _);
-        for _ in 0..FAILURES {
+        let limiter =
+            HandshakeLimiter::new(RefusalCounters::new(Arc::clone(&clock) as _), Arc::clone(&clock) as _);
+        for _ in 0..MAX_FAILURES {
             let admitted = admit(&limiter, 1).await.unwrap();
             limiter.failed(&admitted);
         }
         assert!(admit(&limiter, 1).await.is_none());
         assert!(admit(&limiter, 2).await.is_some());
-        clock.0.store(FAILURES_WITHIN.0, Ordering::Relaxed);
+        clock.0.store(FAILURE_WINDOW.0, Ordering::Relaxed);
         assert!(admit(&limiter, 1).await.is_some());
     }
 }

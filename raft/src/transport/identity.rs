@@ -5,7 +5,7 @@
 //! perimeter. Load balancers identify nodes by it, since a replacement node has a new id. A node in the perimeter
 //! never has the name of the internal nodes.
 
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::{NodeId, RealmId};
 use std::fmt;
 use x509_parser::extensions::GeneralName;
@@ -19,7 +19,7 @@ pub struct PeerIdentity {
     pub epoch: u32,
     pub node: NodeId,
     /// Its role when the certificate was issued.
-    pub role: Role,
+    pub role: NodeRole,
 }
 
 /// Why a certificate does not identify a node.
@@ -29,21 +29,21 @@ pub enum IdentityError {
     Unreadable(String),
     /// The certificate has no identity, or several.
     #[error("the certificate has {0} alternative names that begin with pq://; one is needed")]
-    NotOne(usize),
+    WrongNameCount(usize),
     #[error("{0:?} is not of the form pq://<realm>/<epoch>/node/<id>/<role>")]
     Malformed(String),
 }
 
-const SCHEME: &str = "pq://";
-const DOMAIN: &str = ".passquorum";
-const INNER: &str = "node.passquorum";
-const PERIMETER: &str = "perimeter.passquorum";
+const URI_SCHEME: &str = "pq://";
+const DNS_SUFFIX: &str = ".passquorum";
+const INTERNAL_DNS_NAME: &str = "node.passquorum";
+const DMZ_DNS_NAME: &str = "perimeter.passquorum";
 
 impl PeerIdentity {
     /// The URI in the certificate.
     #[must_use]
     pub fn uri(&self) -> String {
-        format!("{SCHEME}{}/{}/node/{}/{}", self.realm, self.epoch, self.node, self.role)
+        format!("{URI_SCHEME}{}/{}/node/{}/{}", self.realm, self.epoch, self.node, self.role)
     }
 
     /// The DNS name in the certificate.
@@ -54,10 +54,10 @@ impl PeerIdentity {
 
     /// The DNS name that it shares with the other nodes on its side of the perimeter.
     #[must_use]
-    pub fn shared_name(role: Role) -> &'static str {
+    pub fn shared_name(role: NodeRole) -> &'static str {
         match role {
-            Role::Voter | Role::SiteLearner => INNER,
-            Role::DmzLearner => PERIMETER,
+            NodeRole::Voter | NodeRole::SiteLearner => INTERNAL_DNS_NAME,
+            NodeRole::DmzLearner => DMZ_DNS_NAME,
         }
     }
 
@@ -77,8 +77,8 @@ impl PeerIdentity {
     #[must_use]
     pub fn may_be_at(&self, host: &str) -> bool {
         let host = host.trim_end_matches('.').to_ascii_lowercase();
-        let is_of_a_node = host.strip_suffix(DOMAIN).is_some_and(|name| name.starts_with("node"));
-        self.role != Role::DmzLearner || !is_of_a_node || host == self.dns_name()
+        let is_of_a_node = host.strip_suffix(DNS_SUFFIX).is_some_and(|name| name.starts_with("node"));
+        self.role != NodeRole::DmzLearner || !is_of_a_node || host == self.dns_name()
     }
 
     /// Reads the form that [`PeerIdentity::uri`] returns.
@@ -87,13 +87,13 @@ impl PeerIdentity {
     /// Returns [`IdentityError::Malformed`].
     pub fn parse(uri: &str) -> Result<Self, IdentityError> {
         let malformed = || IdentityError::Malformed(uri.chars().take(200).collect());
-        let parts: Vec<&str> = uri.strip_prefix(SCHEME).ok_or_else(malformed)?.split('/').collect();
+        let parts: Vec<&str> = uri.strip_prefix(URI_SCHEME).ok_or_else(malformed)?.split('/').collect();
         let [realm, epoch, "node", node, role] = parts.as_slice() else { return Err(malformed()) };
         let identity = Self {
             realm: realm.parse().map_err(|_| malformed())?,
             epoch: epoch.parse().map_err(|_| malformed())?,
             node: NodeId(node.parse().map_err(|_| malformed())?),
-            role: Role::parse(role).ok_or_else(malformed)?,
+            role: NodeRole::parse(role).ok_or_else(malformed)?,
         };
         if identity.uri() == uri { Ok(identity) } else { Err(malformed()) }
     }
@@ -113,13 +113,13 @@ impl PeerIdentity {
         let uris: Vec<&str> = names
             .iter()
             .filter_map(|name| match name {
-                GeneralName::URI(uri) if uri.starts_with(SCHEME) => Some(*uri),
+                GeneralName::URI(uri) if uri.starts_with(URI_SCHEME) => Some(*uri),
                 _ => None,
             })
             .collect();
         match uris.as_slice() {
             [uri] => Self::parse(uri),
-            other => Err(IdentityError::NotOne(other.len())),
+            other => Err(IdentityError::WrongNameCount(other.len())),
         }
     }
 }
@@ -131,7 +131,7 @@ impl fmt::Display for PeerIdentity {
 }
 
 pub(crate) fn dns_name(node: NodeId) -> String {
-    format!("node-{node}{DOMAIN}")
+    format!("node-{node}{DNS_SUFFIX}")
 }
 
 #[cfg(test)]
@@ -145,7 +145,7 @@ mod tests {
             realm: RealmId(Uuid::from_u128(9)),
             epoch: 2,
             node: NodeId(7),
-            role: Role::DmzLearner,
+            role: NodeRole::DmzLearner,
         };
         let uri = "pq://00000000-0000-0000-0000-000000000009/2/node/7/dmz-learner";
         assert_eq!(identity.uri(), uri);
@@ -165,11 +165,11 @@ mod tests {
     fn a_host_in_the_perimeter_is_not_called_like_a_node_inside() {
         let of = |role| PeerIdentity { realm: RealmId(Uuid::from_u128(9)), epoch: 1, node: NodeId(4), role };
         for host in ["node.passquorum", "Node-1.Passquorum", "node-1.passquorum."] {
-            assert!(!of(Role::DmzLearner).may_be_at(host), "{host}");
-            assert!(of(Role::Voter).may_be_at(host), "{host}");
+            assert!(!of(NodeRole::DmzLearner).may_be_at(host), "{host}");
+            assert!(of(NodeRole::Voter).may_be_at(host), "{host}");
         }
         for host in ["pw.example.com", "10.0.0.1", "node-4.passquorum", "node-1.example.com"] {
-            assert!(of(Role::DmzLearner).may_be_at(host), "{host}");
+            assert!(of(NodeRole::DmzLearner).may_be_at(host), "{host}");
         }
     }
 }

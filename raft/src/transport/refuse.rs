@@ -1,9 +1,9 @@
 //! Counts refusals by a limit, and logs some of them.
 
-use passquorum_domain::rate_limit::{Limit, Refusals};
+use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
 
 /// Counts one refusal, and writes a log line from time to time.
-pub fn refuse(refusals: &Refusals, limit: Limit) {
+pub fn refuse(refusals: &RefusalCounters, limit: LimitKind) {
     if let Some(times) = refusals.note(limit) {
         tracing::warn!(%limit, times, "a limit was reached; requests above it were refused");
     }

@@ -1,10 +1,10 @@
 //! The table of the peer protocol: every kind of request, which roles may send and receive it, and its largest size.
 
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 
 /// A request to a peer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Request {
+pub(crate) enum PeerRequestKind {
     /// Raft: entries, or a heartbeat.
     Append,
     Vote,
@@ -38,7 +38,7 @@ pub(crate) enum Request {
     Renew,
     /// Reverses the connection for a node in the perimeter, which opens none itself. From now on that node sends the
     /// requests, and the voter that opened the connection answers.
-    Lend,
+    ReverseStream,
     /// Sends a step of a Self-Service user to a voter.
     Gateway,
     /// Asks which feature level the receiver's program supports. It uses its own connection.
@@ -49,7 +49,7 @@ pub(crate) enum Request {
 
 /// The connection for a request. Large requests use a different one, so that they do not delay urgent ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Class {
+pub(crate) enum ConnectionClass {
     Raft,
     Snapshot,
     /// Everything that nodes request from the leader.
@@ -58,20 +58,20 @@ pub(crate) enum Class {
 
 /// A group of roles in the table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Roles {
+enum AllowedRoles {
     Voters,
     /// Voters and site learners.
     KeyHolders,
-    Perimeter,
+    Dmz,
     Everyone,
 }
 
-impl Roles {
-    fn hold(self, role: Role) -> bool {
+impl AllowedRoles {
+    fn hold(self, role: NodeRole) -> bool {
         match self {
-            Self::Voters => role == Role::Voter,
+            Self::Voters => role == NodeRole::Voter,
             Self::KeyHolders => role.holds_keys(),
-            Self::Perimeter => role == Role::DmzLearner,
+            Self::Dmz => role == NodeRole::DmzLearner,
             Self::Everyone => true,
         }
     }
@@ -79,10 +79,10 @@ impl Roles {
 
 /// Whether a node may connect to another. No node may connect from the perimeter to the inside, and only voters may
 /// connect into the perimeter.
-pub(crate) fn may_dial(from: Role, to: Role) -> bool {
+pub(crate) fn may_dial(from: NodeRole, to: NodeRole) -> bool {
     match (from, to) {
-        (Role::DmzLearner, _) => false,
-        (from, Role::DmzLearner) => from == Role::Voter,
+        (NodeRole::DmzLearner, _) => false,
+        (from, NodeRole::DmzLearner) => from == NodeRole::Voter,
         _ => true,
     }
 }
@@ -90,29 +90,29 @@ pub(crate) fn may_dial(from: Role, to: Role) -> bool {
 const KIB: usize = 1024;
 
 /// The largest encoded command.
-pub(crate) const MAX_COMMAND: usize = 1024 * KIB;
+pub(crate) const MAX_COMMAND_BYTES: usize = 1024 * KIB;
 /// The size of a snapshot piece in one request.
-pub(crate) const SNAPSHOT_CHUNK: usize = 256 * KIB;
+pub(crate) const SNAPSHOT_CHUNK_BYTES: usize = 256 * KIB;
 /// The largest step of a user: a form of the Self-Service site, which has its own limit, and the data around it.
-pub const MAX_STEP: usize = 80 * KIB;
+pub const MAX_STEP_BYTES: usize = 80 * KIB;
 /// The largest answer.
-pub(crate) const MAX_ANSWER: usize = 1024 * KIB;
+pub(crate) const MAX_RESPONSE_BYTES: usize = 1024 * KIB;
 
-impl Request {
+impl PeerRequestKind {
     /// The columns are: request, number on the wire, class, roles of the sender, roles of the receiver, largest
     /// payload in bytes.
-    const TABLE: [(Self, u8, Class, Roles, Roles, usize); 21] = {
-        use Class::{Forward, Raft, Snapshot};
-        use Roles::{Everyone, KeyHolders, Perimeter, Voters};
+    const TABLE: [(Self, u8, ConnectionClass, AllowedRoles, AllowedRoles, usize); 21] = {
+        use AllowedRoles::{Dmz, Everyone, KeyHolders, Voters};
+        use ConnectionClass::{Forward, Raft, Snapshot};
         [
             (Self::Append, 1, Raft, Voters, Everyone, 8 * 1024 * KIB),
             (Self::Vote, 2, Raft, Voters, Voters, 4 * KIB),
             (Self::SnapshotBegin, 3, Snapshot, Voters, Everyone, 1024 * KIB),
-            (Self::SnapshotChunk, 4, Snapshot, Voters, Everyone, SNAPSHOT_CHUNK + KIB),
+            (Self::SnapshotChunk, 4, Snapshot, Voters, Everyone, SNAPSHOT_CHUNK_BYTES + KIB),
             (Self::SnapshotInstall, 5, Snapshot, Voters, Everyone, 4 * KIB),
             (Self::Elect, 6, Forward, Voters, Voters, KIB),
             (Self::Membership, 7, Forward, Voters, Voters, 16 * KIB),
-            (Self::Propose, 8, Forward, KeyHolders, Voters, MAX_COMMAND),
+            (Self::Propose, 8, Forward, KeyHolders, Voters, MAX_COMMAND_BYTES),
             (Self::ReadIndex, 9, Forward, KeyHolders, Voters, KIB),
             (Self::Report, 10, Forward, Everyone, Voters, KIB),
             (Self::Ping, 11, Forward, Everyone, Everyone, 0),
@@ -122,15 +122,15 @@ impl Request {
             (Self::PreVote, 15, Raft, Voters, Voters, KIB),
             (Self::Announce, 16, Forward, KeyHolders, Voters, KIB),
             (Self::Renew, 17, Forward, Everyone, Voters, 16 * KIB),
-            (Self::Lend, 18, Forward, Voters, Perimeter, 0),
-            (Self::Gateway, 19, Forward, Perimeter, Voters, MAX_STEP),
+            (Self::ReverseStream, 18, Forward, Voters, Dmz, 0),
+            (Self::Gateway, 19, Forward, Dmz, Voters, MAX_STEP_BYTES),
             (Self::Level, 20, Forward, Voters, Everyone, 0),
             (Self::History, 21, Forward, KeyHolders, Voters, KIB),
         ]
     };
 
     #[expect(clippy::expect_used, reason = "a test goes through every variant and finds it in the table")]
-    fn row(self) -> &'static (Self, u8, Class, Roles, Roles, usize) {
+    fn row(self) -> &'static (Self, u8, ConnectionClass, AllowedRoles, AllowedRoles, usize) {
         Self::TABLE.iter().find(|row| row.0 == self).expect("every request has a row")
     }
 
@@ -142,13 +142,13 @@ impl Request {
         Self::TABLE.iter().find(|row| row.1 == number).map(|row| row.0)
     }
 
-    /// The connection that it uses. A [`Request::Ping`] checks the connection on which it is sent.
-    pub(crate) fn class(self) -> Class {
+    /// The connection that it uses. A [`PeerRequestKind::Ping`] checks the connection on which it is sent.
+    pub(crate) fn class(self) -> ConnectionClass {
         self.row().2
     }
 
     /// Whether a node with one role may send it to a node with another role.
-    pub(crate) fn may_pass(self, from: Role, to: Role) -> bool {
+    pub(crate) fn may_pass(self, from: NodeRole, to: NodeRole) -> bool {
         let (_, _, _, senders, asked, _) = self.row();
         senders.hold(from) && asked.hold(to)
     }
@@ -163,55 +163,55 @@ mod tests {
     use super::*;
     use std::collections::BTreeSet;
 
-    const ROLES: [Role; 3] = [Role::Voter, Role::SiteLearner, Role::DmzLearner];
+    const ROLES: [NodeRole; 3] = [NodeRole::Voter, NodeRole::SiteLearner, NodeRole::DmzLearner];
 
     #[test]
     fn every_request_has_one_row_and_one_number() {
         let variants = [
-            Request::Append,
-            Request::Vote,
-            Request::SnapshotBegin,
-            Request::SnapshotChunk,
-            Request::SnapshotInstall,
-            Request::Elect,
-            Request::Membership,
-            Request::Propose,
-            Request::ReadIndex,
-            Request::Report,
-            Request::Ping,
-            Request::Digests,
-            Request::Introduce,
-            Request::Expel,
-            Request::PreVote,
-            Request::Announce,
-            Request::Renew,
-            Request::Lend,
-            Request::Gateway,
-            Request::Level,
-            Request::History,
+            PeerRequestKind::Append,
+            PeerRequestKind::Vote,
+            PeerRequestKind::SnapshotBegin,
+            PeerRequestKind::SnapshotChunk,
+            PeerRequestKind::SnapshotInstall,
+            PeerRequestKind::Elect,
+            PeerRequestKind::Membership,
+            PeerRequestKind::Propose,
+            PeerRequestKind::ReadIndex,
+            PeerRequestKind::Report,
+            PeerRequestKind::Ping,
+            PeerRequestKind::Digests,
+            PeerRequestKind::Introduce,
+            PeerRequestKind::Expel,
+            PeerRequestKind::PreVote,
+            PeerRequestKind::Announce,
+            PeerRequestKind::Renew,
+            PeerRequestKind::ReverseStream,
+            PeerRequestKind::Gateway,
+            PeerRequestKind::Level,
+            PeerRequestKind::History,
         ];
-        assert_eq!(variants.len(), Request::TABLE.len());
+        assert_eq!(variants.len(), PeerRequestKind::TABLE.len());
         for request in variants {
-            assert_eq!(Request::of(request.number()), Some(request));
+            assert_eq!(PeerRequestKind::of(request.number()), Some(request));
         }
-        assert_eq!(Request::of(0), None);
+        assert_eq!(PeerRequestKind::of(0), None);
     }
 
     /// The requests that a node with one role may send to a node with another role.
-    fn allowed(from: Role, to: Role) -> BTreeSet<Request> {
-        Request::TABLE.iter().map(|row| row.0).filter(|request| request.may_pass(from, to)).collect()
+    fn allowed(from: NodeRole, to: NodeRole) -> BTreeSet<PeerRequestKind> {
+        PeerRequestKind::TABLE.iter().map(|row| row.0).filter(|request| request.may_pass(from, to)).collect()
     }
 
     #[test]
     fn a_learner_may_neither_lead_nor_change_the_membership() {
-        use Request::*;
+        use PeerRequestKind::*;
         let of_site_learners =
             BTreeSet::from([Propose, ReadIndex, Report, Ping, Digests, Introduce, Announce, Renew, History]);
-        assert_eq!(allowed(Role::SiteLearner, Role::Voter), of_site_learners);
+        assert_eq!(allowed(NodeRole::SiteLearner, NodeRole::Voter), of_site_learners);
         let of_the_perimeter = BTreeSet::from([Report, Ping, Digests, Introduce, Renew, Gateway]);
-        assert_eq!(allowed(Role::DmzLearner, Role::Voter), of_the_perimeter);
-        for learner in [Role::SiteLearner, Role::DmzLearner] {
-            for other in [Role::SiteLearner, Role::DmzLearner] {
+        assert_eq!(allowed(NodeRole::DmzLearner, NodeRole::Voter), of_the_perimeter);
+        for learner in [NodeRole::SiteLearner, NodeRole::DmzLearner] {
+            for other in [NodeRole::SiteLearner, NodeRole::DmzLearner] {
                 assert_eq!(allowed(learner, other), BTreeSet::from([Ping]), "{learner} of {other}");
             }
         }
@@ -219,24 +219,26 @@ mod tests {
 
     #[test]
     fn a_voter_asks_learners_only_to_follow_or_leave_and_lends_to_the_perimeter() {
-        use Request::*;
+        use PeerRequestKind::*;
         let mut follow =
             BTreeSet::from([Append, SnapshotBegin, SnapshotChunk, SnapshotInstall, Ping, Expel, Level]);
-        assert_eq!(allowed(Role::Voter, Role::SiteLearner), follow);
-        follow.insert(Lend);
-        assert_eq!(allowed(Role::Voter, Role::DmzLearner), follow);
-        let of_voters = allowed(Role::Voter, Role::Voter);
+        assert_eq!(allowed(NodeRole::Voter, NodeRole::SiteLearner), follow);
+        follow.insert(ReverseStream);
+        assert_eq!(allowed(NodeRole::Voter, NodeRole::DmzLearner), follow);
+        let of_voters = allowed(NodeRole::Voter, NodeRole::Voter);
         assert!(
-            Request::TABLE.iter().all(|row| of_voters.contains(&row.0) != matches!(row.0, Lend | Gateway))
+            PeerRequestKind::TABLE
+                .iter()
+                .all(|row| of_voters.contains(&row.0) != matches!(row.0, ReverseStream | Gateway))
         );
     }
 
     #[test]
     fn no_stream_leads_out_of_the_perimeter_and_only_voters_open_one_into_it() {
         for to in ROLES {
-            assert!(!may_dial(Role::DmzLearner, to));
-            assert!(may_dial(Role::Voter, to));
-            assert_eq!(may_dial(Role::SiteLearner, to), to != Role::DmzLearner);
+            assert!(!may_dial(NodeRole::DmzLearner, to));
+            assert!(may_dial(NodeRole::Voter, to));
+            assert_eq!(may_dial(NodeRole::SiteLearner, to), to != NodeRole::DmzLearner);
         }
     }
 }

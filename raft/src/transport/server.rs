@@ -4,15 +4,15 @@
 //! its time, and [`HandshakeLimiter`] limits the number of handshakes. If a peer breaks the protocol, only its
 //! connection is closed.
 
-use super::client::Connected;
-use super::frame::{self, Head, Refusal, Tag};
+use super::client::PeerConnection;
+use super::frame::{self, FrameHeader, FrameTag, PeerRefusal};
 use super::handshake_limiter::HandshakeLimiter;
 use super::identity::PeerIdentity;
-use super::request::{Request, may_dial};
+use super::request::{PeerRequestKind, may_dial};
 use super::tls::{PeerTls, peer_of};
-use crate::net::{BoxStream, Listener};
+use crate::net::{BoxStream, NetListener};
 use async_trait::async_trait;
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::BTreeMap;
 use std::io;
@@ -23,59 +23,59 @@ use tokio::sync::{Semaphore, mpsc, oneshot};
 use tokio::time::timeout;
 
 /// The time limit for the handshake and the welcome together.
-const HANDSHAKE: Duration = Duration::from_secs(5);
+const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 /// The most concurrent requests of one connection. Further ones are read later.
-const UNDER_WAY: usize = 512;
+const MAX_IN_FLIGHT: usize = 512;
 /// The most bytes of concurrent requests of one connection. Further ones are read later. It is more than the limit of
 /// any single request.
-const BYTES_UNDER_WAY: usize = 16 * 1024 * 1024;
+const MAX_IN_FLIGHT_BYTES: usize = 16 * 1024 * 1024;
 /// The most connections of one peer. A further one closes the oldest. A peer uses one for each class, and some may
 /// remain from before a network failure.
-const STREAMS: usize = 8;
+const MAX_CONNECTIONS_PER_PEER: usize = 8;
 /// A connection without a request for this long is closed.
-const IDLE: Duration = Duration::from_secs(90);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(90);
 /// The same limit for a connection into the perimeter. The node there sends a request every few seconds, so a broken
 /// connection is soon replaced.
-const LENT_IDLE: Duration = Duration::from_secs(20);
+const REVERSE_IDLE_TIMEOUT: Duration = Duration::from_secs(20);
 /// The time limit for a write, and for the rest of a frame once it has started.
-const PROGRESS: Duration = Duration::from_secs(5);
+const IO_TIMEOUT: Duration = Duration::from_secs(5);
 /// How many bytes are combined into one write.
-const BATCH: usize = 64 * 1024;
+const WRITE_BATCH_BYTES: usize = 64 * 1024;
 /// The pause after a failed accept, for example when there are no free file descriptors.
-const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
+const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
 
 /// What the server needs from the member.
 #[async_trait]
-pub(crate) trait Service: Send + Sync + 'static {
+pub(crate) trait PeerService: Send + Sync + 'static {
     /// Whether a peer is accepted, and its current role. This is checked again for each request.
-    fn admit(&self, peer: &PeerIdentity) -> Result<Role, Refusal>;
+    fn admit(&self, peer: &PeerIdentity) -> Result<NodeRole, PeerRefusal>;
 
-    fn role(&self) -> Role;
+    fn role(&self) -> NodeRole;
 
     /// Unlike other answers, this one is given in every phase of the member.
     fn ping_answer(&self) -> Vec<u8>;
 
     /// Sends this node's requests over a connection that a voter has opened, until it ends.
-    async fn borrow(&self, stream: Connected) -> io::Result<()>;
+    async fn borrow(&self, stream: PeerConnection) -> io::Result<()>;
 
     /// Carries out a request that the peer's role allows.
     async fn serve(
         &self,
         peer: &PeerIdentity,
-        role: Role,
-        request: Request,
+        role: NodeRole,
+        request: PeerRequestKind,
         payload: Vec<u8>,
-    ) -> Result<Vec<u8>, Refusal>;
+    ) -> Result<Vec<u8>, PeerRefusal>;
 }
 
 /// Accepts connections until it is dropped.
 pub(crate) async fn listen(
-    mut listener: Box<dyn Listener>,
+    mut listener: Box<dyn NetListener>,
     limiter: Arc<HandshakeLimiter>,
     tls: Arc<PeerTls>,
-    service: Arc<dyn Service>,
+    service: Arc<dyn PeerService>,
 ) {
-    let peers = Arc::new(Peers::default());
+    let peers = Arc::new(InboundConnections::default());
     let mut streams = tokio::task::JoinSet::new();
     loop {
         let Some(room) = limiter.room().await else { return };
@@ -83,7 +83,7 @@ pub(crate) async fn listen(
             Ok(accepted) => accepted,
             Err(error) => {
                 tracing::warn!(%error, "cannot accept a peer's connection");
-                tokio::time::sleep(ACCEPT_PAUSE).await;
+                tokio::time::sleep(ACCEPT_RETRY_DELAY).await;
                 continue;
             }
         };
@@ -93,7 +93,7 @@ pub(crate) async fn listen(
         let peers = Arc::clone(&peers);
         let limiter = Arc::clone(&limiter);
         streams.spawn(async move {
-            let welcomed = timeout(HANDSHAKE, welcome(stream, &tls, service.as_ref())).await;
+            let welcomed = timeout(HANDSHAKE_TIMEOUT, welcome(stream, &tls, service.as_ref())).await;
             if !matches!(welcomed, Ok(Ok(_))) {
                 limiter.failed(&admitted);
             }
@@ -120,9 +120,9 @@ pub(crate) async fn listen(
 
 /// The connections of each peer, oldest first.
 #[derive(Default)]
-struct Peers(Mutex<BTreeMap<NodeId, Vec<oneshot::Sender<()>>>>);
+struct InboundConnections(Mutex<BTreeMap<NodeId, Vec<oneshot::Sender<()>>>>);
 
-impl Peers {
+impl InboundConnections {
     /// Registers a connection. It counts until the returned receiver is dropped. The receiver fires when newer
     /// connections replace this one.
     fn enter(&self, node: NodeId) -> oneshot::Receiver<()> {
@@ -130,7 +130,7 @@ impl Peers {
         let mut peers = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let streams = peers.entry(node).or_default();
         streams.retain(|stream| !stream.is_closed());
-        if streams.len() >= STREAMS {
+        if streams.len() >= MAX_CONNECTIONS_PER_PEER {
             streams.remove(0);
         }
         streams.push(place);
@@ -138,20 +138,24 @@ impl Peers {
     }
 }
 
-type Tls = tokio_rustls::TlsStream<BoxStream>;
+type PeerTlsStream = tokio_rustls::TlsStream<BoxStream>;
 
-async fn welcome(stream: BoxStream, tls: &PeerTls, service: &dyn Service) -> io::Result<(Tls, PeerIdentity)> {
+async fn welcome(
+    stream: BoxStream,
+    tls: &PeerTls,
+    service: &dyn PeerService,
+) -> io::Result<(PeerTlsStream, PeerIdentity)> {
     let mut stream = tls.accept(stream).await?;
     let peer = peer_of(&stream)?;
     let admitted = match tls.is_kin(&peer).then(|| service.admit(&peer)) {
-        None => Err(Refusal::Stranger),
-        Some(Ok(role)) if !may_dial(role, service.role()) => Err(Refusal::Forbidden),
+        None => Err(PeerRefusal::ForeignRealm),
+        Some(Ok(role)) if !may_dial(role, service.role()) => Err(PeerRefusal::Forbidden),
         Some(admitted) => admitted,
     };
     let mut bytes = Vec::new();
     match admitted {
-        Ok(_) => frame::put(&mut bytes, 0, Tag::Welcome, &[]),
-        Err(refusal) => frame::put(&mut bytes, 0, Tag::Refused, &refusal.payload()),
+        Ok(_) => frame::put(&mut bytes, 0, FrameTag::Welcome, &[]),
+        Err(refusal) => frame::put(&mut bytes, 0, FrameTag::Refused, &refusal.payload()),
     }
     stream.write_all(&bytes).await?;
     stream.flush().await?;
@@ -165,44 +169,46 @@ async fn welcome(stream: BoxStream, tls: &PeerTls, service: &dyn Service) -> io:
     }
 }
 
-struct Answer {
+struct ResponseFrame {
     id: u64,
-    answer: Result<Vec<u8>, Refusal>,
+    answer: Result<Vec<u8>, PeerRefusal>,
 }
 
 /// Serves a peer until its connection ends, or until the voter reverses it. Then this node sends its requests over
 /// it.
-async fn attend(stream: Tls, peer: PeerIdentity, service: Arc<dyn Service>) -> io::Result<()> {
+async fn attend(stream: PeerTlsStream, peer: PeerIdentity, service: Arc<dyn PeerService>) -> io::Result<()> {
     let (reader, mut writer) = tokio::io::split(stream);
-    let reader = BufReader::with_capacity(BATCH, reader);
-    let Some(reader) = converse(reader, &mut writer, peer, &service, IDLE).await? else { return Ok(()) };
-    service.borrow(Connected { peer, reader, writer }).await
+    let reader = BufReader::with_capacity(WRITE_BATCH_BYTES, reader);
+    let Some(reader) = converse(reader, &mut writer, peer, &service, IDLE_TIMEOUT).await? else {
+        return Ok(());
+    };
+    service.borrow(PeerConnection { peer, reader, writer }).await
 }
 
 /// Reverses a connection that this node has opened, and serves the requests that arrive over it, until it ends.
-pub(crate) async fn lend(stream: Connected, service: Arc<dyn Service>) -> io::Result<()> {
-    let Connected { peer, reader, mut writer } = stream;
+pub(crate) async fn lend(stream: PeerConnection, service: Arc<dyn PeerService>) -> io::Result<()> {
+    let PeerConnection { peer, reader, mut writer } = stream;
     let mut bytes = Vec::new();
-    frame::put(&mut bytes, 0, Tag::Request(Request::Lend), &[]);
-    timeout(PROGRESS, async {
+    frame::put(&mut bytes, 0, FrameTag::Request(PeerRequestKind::ReverseStream), &[]);
+    timeout(IO_TIMEOUT, async {
         writer.write_all(&bytes).await?;
         writer.flush().await
     })
     .await??;
-    converse(reader, &mut writer, peer, &service, LENT_IDLE).await.map(drop)
+    converse(reader, &mut writer, peer, &service, REVERSE_IDLE_TIMEOUT).await.map(drop)
 }
 
-type Reader = BufReader<ReadHalf<Tls>>;
+type PeerReader = BufReader<ReadHalf<PeerTlsStream>>;
 
 /// Serves a peer's requests until the connection ends. If the peer reverses it, the reader is returned.
 async fn converse(
-    reader: Reader,
-    writer: &mut WriteHalf<Tls>,
+    reader: PeerReader,
+    writer: &mut WriteHalf<PeerTlsStream>,
     peer: PeerIdentity,
-    service: &Arc<dyn Service>,
+    service: &Arc<dyn PeerService>,
     idle: Duration,
-) -> io::Result<Option<Reader>> {
-    let (answers, mut outgoing) = mpsc::channel(UNDER_WAY);
+) -> io::Result<Option<PeerReader>> {
+    let (answers, mut outgoing) = mpsc::channel(MAX_IN_FLIGHT);
     tokio::select! {
         biased;
         ended = write_answers(writer, &mut outgoing) => ended.map(|()| None),
@@ -211,47 +217,47 @@ async fn converse(
 }
 
 async fn read_requests(
-    mut reader: Reader,
+    mut reader: PeerReader,
     peer: PeerIdentity,
-    service: &Arc<dyn Service>,
-    answers: mpsc::Sender<Answer>,
+    service: &Arc<dyn PeerService>,
+    answers: mpsc::Sender<ResponseFrame>,
     idle: Duration,
-) -> io::Result<Option<Reader>> {
+) -> io::Result<Option<PeerReader>> {
     // Dropping it at the end of the connection cancels the requests that are still running.
     let mut under_way = tokio::task::JoinSet::new();
-    let room = Arc::new(Semaphore::new(BYTES_UNDER_WAY));
+    let room = Arc::new(Semaphore::new(MAX_IN_FLIGHT_BYTES));
     loop {
         let head = timeout(idle, frame::read_head(&mut reader)).await??;
-        let Tag::Request(request) = head.tag else {
+        let FrameTag::Request(request) = head.tag else {
             return Err(frame::invalid(format!("{:?} is not a request", head.tag)));
         };
         let role = match service.admit(&peer) {
             Ok(role) if request.may_pass(role, service.role()) => role,
-            Ok(_) => return refuse(&answers, head, Refusal::Forbidden, &peer).await,
+            Ok(_) => return refuse(&answers, head, PeerRefusal::Forbidden, &peer).await,
             Err(refusal) => return refuse(&answers, head, refusal, &peer).await,
         };
         if head.length > request.limit() {
             return Err(frame::too_long(head, request.limit()));
         }
-        if request == Request::Lend {
+        if request == PeerRequestKind::ReverseStream {
             return Ok(Some(reader));
         }
         let bytes = u32::try_from(head.length).unwrap_or(u32::MAX);
         let Ok(taken) = Arc::clone(&room).acquire_many_owned(bytes).await else { return Ok(None) };
-        let payload = timeout(PROGRESS, frame::read_payload(&mut reader, head, request.limit())).await??;
+        let payload = timeout(IO_TIMEOUT, frame::read_payload(&mut reader, head, request.limit())).await??;
         while under_way.try_join_next().is_some() {}
-        if under_way.len() >= UNDER_WAY {
+        if under_way.len() >= MAX_IN_FLIGHT {
             under_way.join_next().await;
         }
         let service = Arc::clone(service);
         let answers = answers.clone();
         under_way.spawn(async move {
             let answer = match request {
-                Request::Ping => Ok(service.ping_answer()),
+                PeerRequestKind::Ping => Ok(service.ping_answer()),
                 _ => service.serve(&peer, role, request, payload).await,
             };
             // This fails only if the connection has ended, and then the caller knows it.
-            drop(answers.send(Answer { id: head.id, answer }).await);
+            drop(answers.send(ResponseFrame { id: head.id, answer }).await);
             drop(taken);
         });
     }
@@ -259,46 +265,49 @@ async fn read_requests(
 
 /// Sends a refusal without reading the payload, and closes the connection after that.
 async fn refuse(
-    answers: &mpsc::Sender<Answer>,
-    head: Head,
-    refusal: Refusal,
+    answers: &mpsc::Sender<ResponseFrame>,
+    head: FrameHeader,
+    refusal: PeerRefusal,
     peer: &PeerIdentity,
-) -> io::Result<Option<Reader>> {
+) -> io::Result<Option<PeerReader>> {
     tracing::warn!(%peer, request = ?head.tag, %refusal, "refused a peer's request");
-    drop(answers.send(Answer { id: head.id, answer: Err(refusal) }).await);
+    drop(answers.send(ResponseFrame { id: head.id, answer: Err(refusal) }).await);
     // The writer ends the connection after a refusal.
     std::future::pending().await
 }
 
 async fn write_answers(
     writer: &mut (impl AsyncWrite + Unpin),
-    outgoing: &mut mpsc::Receiver<Answer>,
+    outgoing: &mut mpsc::Receiver<ResponseFrame>,
 ) -> io::Result<()> {
-    let mut buffer = Vec::with_capacity(BATCH);
+    let mut buffer = Vec::with_capacity(WRITE_BATCH_BYTES);
     let mut last = false;
     while let Some(first) = outgoing.recv().await {
         // Each request under way holds a sender.
         frame::gather(outgoing.sender_strong_count()).await;
         let mut next = Some(first);
-        while let Some(Answer { id, answer }) = next {
+        while let Some(ResponseFrame { id, answer }) = next {
             match answer {
-                Ok(payload) => frame::put(&mut buffer, id, Tag::Answer, &payload),
+                Ok(payload) => frame::put(&mut buffer, id, FrameTag::Response, &payload),
                 Err(refusal) => {
-                    frame::put(&mut buffer, id, Tag::Refused, &refusal.payload());
-                    last |= matches!(refusal, Refusal::Forbidden | Refusal::Removed | Refusal::Stranger);
+                    frame::put(&mut buffer, id, FrameTag::Refused, &refusal.payload());
+                    last |= matches!(
+                        refusal,
+                        PeerRefusal::Forbidden | PeerRefusal::Removed | PeerRefusal::ForeignRealm
+                    );
                 }
             }
-            next = if buffer.len() < BATCH { outgoing.try_recv().ok() } else { None };
+            next = if buffer.len() < WRITE_BATCH_BYTES { outgoing.try_recv().ok() } else { None };
         }
-        timeout(PROGRESS, async {
+        timeout(IO_TIMEOUT, async {
             writer.write_all(&buffer).await?;
             writer.flush().await
         })
         .await??;
         buffer.clear();
-        buffer.shrink_to(BATCH);
+        buffer.shrink_to(WRITE_BATCH_BYTES);
         if last {
-            timeout(PROGRESS, writer.shutdown()).await??;
+            timeout(IO_TIMEOUT, writer.shutdown()).await??;
             return Err(io::ErrorKind::PermissionDenied.into());
         }
     }
@@ -311,8 +320,8 @@ mod tests {
 
     #[test]
     fn a_peer_that_opens_stream_after_stream_loses_its_oldest() {
-        let peers = Peers::default();
-        let mut streams: Vec<_> = (0..STREAMS).map(|_| peers.enter(NodeId(1))).collect();
+        let peers = InboundConnections::default();
+        let mut streams: Vec<_> = (0..MAX_CONNECTIONS_PER_PEER).map(|_| peers.enter(NodeId(1))).collect();
         let _of_another = peers.enter(NodeId(2));
         let mut has_ended = |at: usize| streams[at].try_recv() == Err(oneshot::error::TryRecvError::Closed);
         assert!(!has_ended(0));
@@ -325,7 +334,7 @@ mod tests {
 
     #[test]
     fn every_request_fits_into_what_may_be_under_way() {
-        let limits = (0..=u8::MAX).filter_map(Request::of).map(Request::limit);
-        assert!(limits.max().unwrap() < BYTES_UNDER_WAY);
+        let limits = (0..=u8::MAX).filter_map(PeerRequestKind::of).map(PeerRequestKind::limit);
+        assert!(limits.max().unwrap() < MAX_IN_FLIGHT_BYTES);
     }
 }

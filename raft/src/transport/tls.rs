@@ -3,12 +3,12 @@
 //! rustls verifies the signatures, the validity, and that the server is the requested node. After that, the caller
 //! reads realm, epoch and role from the certificate and compares them with the registry.
 
-mod early;
+mod not_yet_valid;
 
 use super::identity::{IdentityError, PeerIdentity, dns_name};
 use crate::net::BoxStream;
 use arc_swap::ArcSwap;
-use early::{Clients, Servers};
+use not_yet_valid::{PeerClientVerifier, PeerServerVerifier};
 use passquorum_domain::types::ids::{NodeId, RealmId};
 use rustls::client::danger::ServerCertVerifier as _;
 use rustls::client::{Resumption, WebPkiServerVerifier};
@@ -24,7 +24,7 @@ use std::{fmt, io};
 use tokio_rustls::{TlsAcceptor, TlsConnector, TlsStream};
 
 /// The name and version of the protocol in the handshake (ALPN).
-const PROTOCOL: &[u8] = b"passquorum-peer/1";
+const ALPN_PROTOCOL: &[u8] = b"passquorum-peer/1";
 
 /// This node's certificate and key, and the authority that it trusts.
 pub struct PeerTls {
@@ -32,20 +32,20 @@ pub struct PeerTls {
     authority: Arc<RootCertStore>,
     provider: Arc<CryptoProvider>,
     time: Arc<dyn TimeProvider>,
-    configs: ArcSwap<Configs>,
+    configs: ArcSwap<TlsConfigs>,
 }
 
 /// A renewed certificate that is ready for use.
-pub struct RenewedCertificate(Arc<Configs>);
+pub struct RenewedCertificate(Arc<TlsConfigs>);
 
-struct Configs {
+struct TlsConfigs {
     client: Arc<ClientConfig>,
     server: Arc<ServerConfig>,
 }
 
 /// Why certificates and keys cannot be used.
 #[derive(Debug, thiserror::Error)]
-pub enum TlsError {
+pub enum PeerTlsError {
     #[error("the {0} is not readable PEM: {1}")]
     Pem(&'static str, String),
     /// The certificate does not name a node.
@@ -59,8 +59,8 @@ pub enum TlsError {
     Unusable(String),
 }
 
-fn unusable(error: impl fmt::Display) -> TlsError {
-    TlsError::Unusable(error.to_string())
+fn unusable(error: impl fmt::Display) -> PeerTlsError {
+    PeerTlsError::Unusable(error.to_string())
 }
 
 impl PeerTls {
@@ -75,7 +75,7 @@ impl PeerTls {
         authority: &str,
         realm: RealmId,
         epoch: u32,
-    ) -> Result<Self, TlsError> {
+    ) -> Result<Self, PeerTlsError> {
         let provider = Arc::new(rustls::crypto::ring::default_provider());
         Self::with_provider(chain, key, authority, realm, epoch, provider, Arc::new(DefaultTimeProvider))
     }
@@ -92,7 +92,7 @@ impl PeerTls {
         epoch: u32,
         provider: Arc<CryptoProvider>,
         time: Arc<dyn TimeProvider>,
-    ) -> Result<Self, TlsError> {
+    ) -> Result<Self, PeerTlsError> {
         let mut roots = RootCertStore::empty();
         for root in certificates("authority's certificate", authority)? {
             roots.add(root).map_err(unusable)?;
@@ -101,7 +101,7 @@ impl PeerTls {
         let (identity, configs) = configure(chain, key, &roots, &provider, &time)?;
         if identity.realm != realm || identity.epoch != epoch {
             let needed = format!("realm {realm}, epoch {epoch}");
-            return Err(TlsError::OtherIdentity { found: identity, needed });
+            return Err(PeerTlsError::OtherIdentity { found: identity, needed });
         }
         Ok(Self { identity, authority: roots, provider, time, configs: ArcSwap::from_pointee(configs) })
     }
@@ -111,10 +111,10 @@ impl PeerTls {
     /// # Errors
     /// They cannot be used, the authority did not sign the certificate, it is not valid now, or it names another
     /// node.
-    pub fn prepare(&self, chain: &str, key: &str) -> Result<RenewedCertificate, TlsError> {
+    pub fn prepare(&self, chain: &str, key: &str) -> Result<RenewedCertificate, PeerTlsError> {
         let (found, configs) = configure(chain, key, &self.authority, &self.provider, &self.time)?;
         if found != self.identity {
-            return Err(TlsError::OtherIdentity { found, needed: self.identity.uri() });
+            return Err(PeerTlsError::OtherIdentity { found, needed: self.identity.uri() });
         }
         let chain = certificates("certificate", chain)?;
         let (own, others) = chain.split_first().ok_or_else(|| unusable("it is empty"))?;
@@ -144,7 +144,7 @@ impl PeerTls {
         now: UnixTime,
         check: impl Fn(UnixTime) -> Result<T, rustls::Error>,
     ) -> Result<T, rustls::Error> {
-        early::once_begun(now, check)
+        not_yet_valid::once_begun(now, check)
     }
 
     #[must_use]
@@ -180,7 +180,7 @@ impl fmt::Debug for PeerTls {
 /// The identity of the peer after a handshake.
 pub(crate) fn peer_of(stream: &TlsStream<BoxStream>) -> io::Result<PeerIdentity> {
     let (_, connection) = stream.get_ref();
-    if connection.alpn_protocol() != Some(PROTOCOL) {
+    if connection.alpn_protocol() != Some(ALPN_PROTOCOL) {
         return Err(io::Error::other("the peer speaks another protocol"));
     }
     let certificate =
@@ -194,11 +194,15 @@ pub(crate) fn certificate_of(stream: &TlsStream<BoxStream>) -> Option<&Certifica
     connection.peer_certificates()?.first()
 }
 
-fn certificates(what: &'static str, pem: &str) -> Result<Vec<CertificateDer<'static>>, TlsError> {
+fn certificates(what: &'static str, pem: &str) -> Result<Vec<CertificateDer<'static>>, PeerTlsError> {
     let found: Vec<_> = CertificateDer::pem_slice_iter(pem.as_bytes())
         .collect::<Result<_, _>>()
-        .map_err(|e| TlsError::Pem(what, e.to_string()))?;
-    if found.is_empty() { Err(TlsError::Pem(what, "it contains no certificate".into())) } else { Ok(found) }
+        .map_err(|e| PeerTlsError::Pem(what, e.to_string()))?;
+    if found.is_empty() {
+        Err(PeerTlsError::Pem(what, "it contains no certificate".into()))
+    } else {
+        Ok(found)
+    }
 }
 
 fn configure(
@@ -207,13 +211,13 @@ fn configure(
     roots: &Arc<RootCertStore>,
     provider: &Arc<CryptoProvider>,
     time: &Arc<dyn TimeProvider>,
-) -> Result<(PeerIdentity, Configs), TlsError> {
+) -> Result<(PeerIdentity, TlsConfigs), PeerTlsError> {
     let chain = certificates("certificate", chain)?;
-    let own = chain.first().ok_or_else(|| TlsError::Pem("certificate", "it is empty".into()))?;
+    let own = chain.first().ok_or_else(|| PeerTlsError::Pem("certificate", "it is empty".into()))?;
     let identity = PeerIdentity::of_certificate(own)?;
     // The parser's error could quote the key, so it is not passed on.
     let key = PrivateKeyDer::from_pem_slice(key.as_bytes())
-        .map_err(|_| TlsError::Pem("private key", "it contains no private key".into()))?;
+        .map_err(|_| PeerTlsError::Pem("private key", "it contains no private key".into()))?;
 
     let servers = WebPkiServerVerifier::builder_with_provider(Arc::clone(roots), Arc::clone(provider))
         .build()
@@ -222,10 +226,10 @@ fn configure(
         .with_protocol_versions(&[&TLS13])
         .map_err(unusable)?
         .dangerous()
-        .with_custom_certificate_verifier(Arc::new(Servers(servers)))
+        .with_custom_certificate_verifier(Arc::new(PeerServerVerifier(servers)))
         .with_client_auth_cert(chain.clone(), key.clone_key())
         .map_err(unusable)?;
-    client.alpn_protocols = vec![PROTOCOL.to_vec()];
+    client.alpn_protocols = vec![ALPN_PROTOCOL.to_vec()];
     client.resumption = Resumption::disabled();
 
     let clients = WebPkiClientVerifier::builder_with_provider(Arc::clone(roots), Arc::clone(provider))
@@ -234,11 +238,11 @@ fn configure(
     let mut server = ServerConfig::builder_with_details(Arc::clone(provider), Arc::clone(time))
         .with_protocol_versions(&[&TLS13])
         .map_err(unusable)?
-        .with_client_cert_verifier(Arc::new(Clients(clients)))
+        .with_client_cert_verifier(Arc::new(PeerClientVerifier(clients)))
         .with_single_cert(chain, key)
         .map_err(unusable)?;
-    server.alpn_protocols = vec![PROTOCOL.to_vec()];
+    server.alpn_protocols = vec![ALPN_PROTOCOL.to_vec()];
     server.session_storage = Arc::new(NoServerSessionStorage {});
     server.send_tls13_tickets = 0;
-    Ok((identity, Configs { client: Arc::new(client), server: Arc::new(server) }))
+    Ok((identity, TlsConfigs { client: Arc::new(client), server: Arc::new(server) }))
 }

@@ -4,12 +4,12 @@
 //! A disk that was restored from an older copy does not contain later incarnations. A member sends its recent ones.
 //! If a peer remembers a later one, or a different one with the same number, the disk is an old copy.
 
-use crate::types::Jitter;
+use crate::types::JitterRng;
 use rand::RngCore;
 use serde::{Deserialize, Serialize};
 
 /// The most incarnations that a member sends.
-const TOLD: usize = 100;
+const MAX_SENT_INCARNATIONS: usize = 100;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Incarnation {
@@ -19,16 +19,16 @@ pub(crate) struct Incarnation {
 
 /// The recent incarnations of a member, the latest one last.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub(crate) struct Incarnations(Vec<Incarnation>);
+pub(crate) struct IncarnationHistory(Vec<Incarnation>);
 
-impl Incarnations {
+impl IncarnationHistory {
     /// Adds a new incarnation.
     pub(crate) fn add(&mut self) {
         let mut id = [0; 16];
-        Jitter.fill_bytes(&mut id);
+        JitterRng.fill_bytes(&mut id);
         let number = self.last().map_or(1, |incarnation| incarnation.number.saturating_add(1));
         self.0.push(Incarnation { number, id });
-        let surplus = self.0.len().saturating_sub(TOLD);
+        let surplus = self.0.len().saturating_sub(MAX_SENT_INCARNATIONS);
         self.0.drain(..surplus);
     }
 
@@ -52,7 +52,7 @@ mod tests {
 
     #[test]
     fn incarnations_follow_those_that_came_before_and_no_others() {
-        let mut incarnations = Incarnations::default();
+        let mut incarnations = IncarnationHistory::default();
         incarnations.add();
         let copy = incarnations.clone();
         incarnations.add();
@@ -63,16 +63,16 @@ mod tests {
         let mut other = copy.clone();
         other.add();
         assert!(!other.follow(second), "the copy was started separately");
-        assert!(!Incarnations::default().follow(second), "an empty disk");
+        assert!(!IncarnationHistory::default().follow(second), "an empty disk");
     }
 
     #[test]
     fn incarnations_older_than_those_that_are_told_are_believed() {
-        let mut incarnations = Incarnations::default();
+        let mut incarnations = IncarnationHistory::default();
         incarnations.add();
         let first = incarnations.last().unwrap();
-        (0..2 * TOLD).for_each(|_| incarnations.add());
-        assert_eq!(incarnations.0.len(), TOLD);
+        (0..2 * MAX_SENT_INCARNATIONS).for_each(|_| incarnations.add());
+        assert_eq!(incarnations.0.len(), MAX_SENT_INCARNATIONS);
         assert!(incarnations.follow(first));
     }
 }

@@ -1,7 +1,7 @@
 //! What a member reports about itself before it takes part, and the answer.
 
 use super::member_list::MemberList;
-use crate::wire::incarnation::Incarnations;
+use crate::wire::incarnation::IncarnationHistory;
 use openraft::{LeaderId, LogId, Vote};
 use serde::{Deserialize, Serialize};
 
@@ -10,12 +10,12 @@ use serde::{Deserialize, Serialize};
 /// On a working disk this value only grows. Entries that were confirmed to a leader stay in the log while the member
 /// follows that leader. A later leader may remove entries, but only after the vote has grown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default, Serialize, Deserialize)]
-pub(crate) struct Reach {
+pub(crate) struct HighWaterMark {
     pub(crate) leader: LeaderId<u64>,
     pub(crate) log: Option<LogId<u64>>,
 }
 
-impl Reach {
+impl HighWaterMark {
     /// The value for a disk. A snapshot is durable before the log that it replaces is deleted. So after a power
     /// failure the log may end before the snapshot, and the entries in the snapshot still count.
     pub(crate) fn of_disk(
@@ -30,19 +30,20 @@ impl Reach {
 
 /// What a member reports about itself before it takes part.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Introduction {
-    pub(crate) incarnations: Incarnations,
-    pub(crate) reach: Reach,
+pub(crate) struct IntroductionRequest {
+    pub(crate) incarnations: IncarnationHistory,
+    pub(crate) reach: HighWaterMark,
 }
 
 /// The answer: the list of members, or an objection.
-pub(crate) type Recognition = Result<MemberList, Objection>;
+pub(crate) type IntroductionResponse = Result<MemberList, IntroductionRefusal>;
 
 /// Why a peer objects to a member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Objection {
+pub(crate) enum IntroductionRefusal {
     /// The peer remembers a later or a different incarnation.
-    OtherLife,
+    #[serde(rename = "OtherLife")]
+    IncarnationMismatch,
     /// The peer remembers more than the member has.
     Behind,
 }

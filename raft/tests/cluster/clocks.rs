@@ -1,9 +1,9 @@
 //! Members whose clock is wrong.
 
 use crate::rig::{Rig, commit, eventually, put};
-use passquorum_domain::ports::{Consensus, Membership, MembershipError, ProposeError};
+use passquorum_domain::ports::{Consensus, MembershipAdmin, MembershipError, ProposeError};
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::outcome::CommandEffect;
 use std::collections::BTreeSet;
 
 /// Runs on the paused clock, so that the leader still leads when the proposal arrives, and steps down only because of
@@ -21,7 +21,7 @@ async fn a_leader_whose_clock_goes_wrong_gives_leadership_up_and_writes_go_on() 
         (status.quorum && status.leader.is_some_and(|leader| leader != wrong)).then_some(())
     })
     .await;
-    assert!(matches!(commit(&other.cluster, put("taken", "x")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&other.cluster, put("taken", "x")).await, Ok(CommandEffect::Label(_))));
     let status = rig.nodes[&wrong].cluster.status();
     assert!(!status.clock_fit && status.clock_ahead_ms > Some(80_000), "{status:?}");
     assert!(other.cluster.status().clock_fit);

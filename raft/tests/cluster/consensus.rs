@@ -2,18 +2,18 @@
 
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, label, put, record, tuning};
 use passquorum_domain::ports::{Consensus, Consistency, LeaderReads, ProposeError};
-use passquorum_domain::rate_limit::Limit;
+use passquorum_domain::rate_limit::LimitKind;
 use passquorum_domain::state::audit::AuditEvent;
-use passquorum_domain::state::instance::Role;
-use passquorum_domain::state::outcome::Effect;
-use passquorum_raft::Tuning;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::outcome::CommandEffect;
+use passquorum_raft::RaftTuning;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn what_any_node_wrote_every_node_reads() {
     let rig = Rig::three().await;
     for node in rig.nodes.values() {
         let name = format!("from-{}", node.id);
-        assert!(matches!(node.cluster.propose(put(&name, "value")).await, Ok(Ok(Effect::Label(_)))));
+        assert!(matches!(node.cluster.propose(put(&name, "value")).await, Ok(Ok(CommandEffect::Label(_)))));
         for reader in rig.nodes.values() {
             let state = reader.cluster.read(Consistency::Linearizable).await.unwrap();
             assert_eq!(label(&state, &name).as_deref(), Some("value"), "{} at {}", name, reader.id);
@@ -60,7 +60,7 @@ async fn many_writers_on_every_node_lose_nothing() {
         }
     }
     while let Some(done) = writers.join_next().await {
-        assert_eq!(done.unwrap(), Effect::Done);
+        assert_eq!(done.unwrap(), CommandEffect::Done);
     }
     for node in rig.nodes.values() {
         let state = node.cluster.read(Consistency::Linearizable).await.unwrap();
@@ -72,8 +72,8 @@ async fn many_writers_on_every_node_lose_nothing() {
 }
 
 /// A timeout long enough for a slow machine to commit every accepted proposal.
-fn patient() -> Tuning {
-    Tuning { patience: LIMIT, ..tuning() }
+fn patient() -> RaftTuning {
+    RaftTuning { patience: LIMIT, ..tuning() }
 }
 
 /// Runs on one thread, so that all proposals arrive before the leader handles the first.
@@ -88,7 +88,7 @@ async fn a_flood_is_told_that_the_leader_is_busy_and_what_was_taken_is_committed
     for answer in futures::future::join_all(proposals).await {
         match answer {
             Ok(outcome) => {
-                assert_eq!(outcome, Ok(Effect::Done));
+                assert_eq!(outcome, Ok(CommandEffect::Done));
                 taken += 1;
             }
             Err(error) => {
@@ -98,11 +98,11 @@ async fn a_flood_is_told_that_the_leader_is_busy_and_what_was_taken_is_committed
         }
     }
     assert!(taken > 0 && busy > 0, "{taken} taken, {busy} refused");
-    assert_eq!(cluster.refusals().count(Limit::Proposals), busy);
+    assert_eq!(cluster.refusals().count(LimitKind::Proposals), busy);
     let state = cluster.read(Consistency::Linearizable).await.unwrap();
     let written = state.audit().filter(|record| matches!(record.event, AuditEvent::NotServed(_)));
     assert_eq!(written.count(), taken);
-    assert!(matches!(commit(&cluster, put("after", "the flood")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&cluster, put("after", "the flood")).await, Ok(CommandEffect::Label(_))));
     rig.stop().await;
 }
 
@@ -111,16 +111,16 @@ async fn a_flood_is_told_that_the_leader_is_busy_and_what_was_taken_is_committed
 async fn a_flood_on_a_node_that_does_not_lead_is_told_that_it_is_busy() {
     const FLOOD: usize = 3000;
     let mut rig = Rig::first(patient(), Disk::memory()).await;
-    let learner = rig.join(Role::SiteLearner, Disk::memory()).await;
+    let learner = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     let cluster = rig.node(learner.0);
     eventually("it knows the leader", || cluster.status().quorum.then_some(())).await;
     let proposals = (0..FLOOD).map(|_| cluster.propose(record()));
     let answers = futures::future::join_all(proposals).await;
-    let taken = answers.iter().filter(|answer| **answer == Ok(Ok(Effect::Done))).count();
+    let taken = answers.iter().filter(|answer| **answer == Ok(Ok(CommandEffect::Done))).count();
     let busy = answers.iter().filter(|answer| **answer == Err(ProposeError::Busy)).count();
     assert_eq!(taken + busy, FLOOD);
     assert!(taken > 0 && busy > 0, "{taken} taken, {busy} refused");
-    assert!(cluster.refusals().count(Limit::PeerCalls) > 0);
+    assert!(cluster.refusals().count(LimitKind::PeerCalls) > 0);
     rig.stop().await;
 }
 
@@ -130,7 +130,7 @@ async fn only_the_leader_reads_as_the_leader_and_tells_its_term_and_index() {
     let mut rig = Rig::wired().await;
     let mut last = (0, 0);
     for round in ["one", "two"] {
-        assert!(matches!(commit(&rig.any(), put(round, "value")).await, Ok(Effect::Label(_))));
+        assert!(matches!(commit(&rig.any(), put(round, "value")).await, Ok(CommandEffect::Label(_))));
         let leader = rig.leader().await;
         for node in rig.nodes.values() {
             let read = node.cluster.read_as_leader().await;

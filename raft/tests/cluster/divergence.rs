@@ -2,21 +2,21 @@
 
 use crate::rig::{Disk, Node, Rig, commit, eventually, label, put, record, tuning};
 use openraft::{Entry, EntryPayload};
-use passquorum_domain::ports::{Consensus, Consistency, Membership, Removal};
+use passquorum_domain::ports::{Consensus, Consistency, MembershipAdmin, RemovalMode};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::instance::Role;
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::types::{Batch, TypeConfig};
-use passquorum_raft::{Phase, StartError, Tuning};
-use passquorum_storage::codec::{self, Kind};
-use passquorum_storage::engine::{self, Durability, Engine};
+use passquorum_raft::types::{CommandBatch, TypeConfig};
+use passquorum_raft::{ClusterStartError, MemberPhase, RaftTuning};
+use passquorum_storage::codec::{self, PayloadKind};
+use passquorum_storage::engine::{self, Durability, KvEngine};
 use std::collections::BTreeSet;
 
 /// The envelope of a log entry.
-const ENTRY: Kind = Kind::new(1, 1);
+const ENTRY: PayloadKind = PayloadKind::new(1, 1);
 
 /// Changes a label's value in the log of a stopped member, in a way that the store's checks do not detect.
 fn forge_label(node: &Node, name: &str) {
@@ -28,26 +28,26 @@ fn forge_label(node: &Node, name: &str) {
     let key = disk.raft.keys().into_iter().find(|key| key.starts_with(b"L") && holds(key)).unwrap();
     let bytes = disk.raft.get(&key).unwrap().unwrap();
     let mut entry: Entry<TypeConfig> = codec::decode(ENTRY, &bytes).unwrap();
-    let EntryPayload::Normal(Batch(commands)) = &mut entry.payload else { panic!("no commands") };
+    let EntryPayload::Normal(CommandBatch(commands)) = &mut entry.payload else { panic!("no commands") };
     for command in commands {
         if let Action::PutLabel { value, .. } = &mut command.action {
             *value = Blob::from(b"forged".as_slice());
         }
     }
-    let mut batch = engine::Batch::default();
+    let mut batch = engine::WriteBatch::default();
     batch.put(key, codec::encode(ENTRY, &entry).unwrap());
     disk.raft.write(batch, Durability::Synced).unwrap();
 }
 
 async fn write_everywhere(rig: &Rig, name: &str) {
-    assert!(matches!(commit(&rig.any(), put(name, "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put(name, "1")).await, Ok(CommandEffect::Label(_))));
     eventually("every member has applied it", || {
         rig.nodes.values().all(|node| label(&node.cluster.local(), name).is_some()).then_some(())
     })
     .await;
 }
 
-fn phase(rig: &Rig, id: NodeId) -> Phase {
+fn phase(rig: &Rig, id: NodeId) -> MemberPhase {
     *rig.nodes[&id].cluster.phase().borrow()
 }
 
@@ -60,7 +60,7 @@ async fn a_member_whose_state_was_damaged_leaves_for_good_and_keeps_the_evidence
     forge_label(&node, "victim");
     rig.restart(node).await;
 
-    eventually("it notices", || (phase(&rig, damaged) == Phase::Diverged).then_some(())).await;
+    eventually("it notices", || (phase(&rig, damaged) == MemberPhase::Diverged).then_some(())).await;
     let cluster = rig.node(damaged.0);
     assert!(cluster.read(Consistency::Linearizable).await.is_err());
     assert!(cluster.propose(put("late", "x")).await.is_err());
@@ -74,11 +74,11 @@ async fn a_member_whose_state_was_damaged_leaves_for_good_and_keeps_the_evidence
     let node = rig.crash(damaged).await;
     drop(cluster);
     let refused = rig.try_restart(node).await.unwrap_err();
-    assert!(matches!(refused, StartError::Diverged { .. }), "{refused}");
+    assert!(matches!(refused, ClusterStartError::Diverged { .. }), "{refused}");
     assert!(refused.to_string().contains("PQ-DIVERGED"), "{refused}");
-    assert!(rig.nodes.keys().all(|id| phase(&rig, *id) == Phase::Running));
-    rig.node(rig.leader().await.0).remove(damaged, Removal::Careful, Actor::Realm).await.unwrap();
-    let id = rig.join(Role::Voter, Disk::memory()).await;
+    assert!(rig.nodes.keys().all(|id| phase(&rig, *id) == MemberPhase::Running));
+    rig.node(rig.leader().await.0).remove(damaged, RemovalMode::Safe, Actor::Realm).await.unwrap();
+    let id = rig.join(NodeRole::Voter, Disk::memory()).await;
     rig.wait_for_voter(id).await;
     let state = rig.node(id.0).read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "victim").as_deref(), Some("1"));
@@ -103,28 +103,28 @@ async fn a_leader_that_differs_hands_over_and_leaves() {
     assert_eq!(rig.leader().await, damaged);
     rig.restart(away).await;
 
-    eventually("the leader leaves", || (phase(&rig, damaged) == Phase::Diverged).then_some(())).await;
+    eventually("the leader leaves", || (phase(&rig, damaged) == MemberPhase::Diverged).then_some(())).await;
     drop(rig.crash(damaged).await);
-    assert!(matches!(commit(&rig.any(), put("after", "2")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "2")).await, Ok(CommandEffect::Label(_))));
     let state = rig.any().read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "victim").as_deref(), Some("1"));
-    assert!(rig.nodes.keys().all(|id| phase(&rig, *id) == Phase::Running));
+    assert!(rig.nodes.keys().all(|id| phase(&rig, *id) == MemberPhase::Running));
     rig.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn restarts_snapshots_and_membership_changes_are_no_divergence() {
-    let tuning = Tuning { snapshot_every: 40, keep_entries: 10, ..tuning() };
+    let tuning = RaftTuning { snapshot_every: 40, keep_entries: 10, ..tuning() };
     let mut rig = Rig::first(tuning, Disk::memory()).await;
     for _ in 0..2 {
-        let id = rig.join(Role::Voter, Disk::memory()).await;
+        let id = rig.join(NodeRole::Voter, Disk::memory()).await;
         rig.wait_for_voter(id).await;
     }
     for round in 0..8 {
         for n in 0..45 {
             let written =
                 commit(&rig.any(), put(&format!("label-{}", n % 13), &format!("{round}-{n}"))).await;
-            assert!(matches!(written, Ok(Effect::Label(_))));
+            assert!(matches!(written, Ok(CommandEffect::Label(_))));
             assert!(commit(&rig.any(), record()).await.is_ok());
         }
         let leader = rig.leader().await;
@@ -133,12 +133,12 @@ async fn restarts_snapshots_and_membership_changes_are_no_divergence() {
         assert!(commit(&rig.any(), record()).await.is_ok());
         rig.restart(node).await;
         if round == 3 {
-            rig.join(Role::SiteLearner, Disk::memory()).await;
-            let id = rig.join(Role::Voter, Disk::memory()).await;
+            rig.join(NodeRole::SiteLearner, Disk::memory()).await;
+            let id = rig.join(NodeRole::Voter, Disk::memory()).await;
             rig.wait_for_voter(id).await;
             let leader = rig.leader().await;
             let leaving = *rig.nodes.keys().find(|id| **id != leader).unwrap();
-            rig.node(leader.0).remove(leaving, Removal::Careful, Actor::Realm).await.unwrap();
+            rig.node(leader.0).remove(leaving, RemovalMode::Safe, Actor::Realm).await.unwrap();
             rig.nodes.remove(&leaving).unwrap().cluster.halt().await;
         }
     }
@@ -150,6 +150,6 @@ async fn restarts_snapshots_and_membership_changes_are_no_divergence() {
         all.iter().all(|id| checked(id) >= last).then_some(())
     })
     .await;
-    assert!(all.iter().all(|id| phase(&rig, *id) == Phase::Running));
+    assert!(all.iter().all(|id| phase(&rig, *id) == MemberPhase::Running));
     rig.stop().await;
 }

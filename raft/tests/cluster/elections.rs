@@ -1,10 +1,10 @@
 //! Which nodes stand for election, and when.
 
 use crate::rig::{Disk, Node, Rig, commit, eventually, put, tuning};
-use passquorum_domain::state::instance::Role;
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::{Cluster, Tuning};
+use passquorum_raft::{Cluster, RaftTuning};
 use std::time::Duration;
 use tokio::time::timeout;
 
@@ -35,16 +35,16 @@ async fn a_voter_that_reaches_no_majority_opens_no_term_and_takes_part_again() {
     for node in crashed {
         rig.restart(node).await;
     }
-    assert!(matches!(commit(&rig.node(alone.0), put("after", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.node(alone.0), put("after", "1")).await, Ok(CommandEffect::Label(_))));
     rig.stop().await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_learner_never_opens_a_term() {
     let mut rig = Rig::wired().await;
-    let learner = rig.join(Role::SiteLearner, Disk::memory()).await;
+    let learner = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     let cluster = rig.node(learner.0);
-    assert!(matches!(commit(&cluster, put("before", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&cluster, put("before", "1")).await, Ok(CommandEffect::Label(_))));
     isolate(&mut rig, learner).await;
     assert!(!opens_a_term(&cluster).await);
     rig.stop().await;
@@ -53,7 +53,7 @@ async fn a_learner_never_opens_a_term() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_dead_leader_is_replaced_long_before_a_silent_one_would_be() {
     let election_max = Duration::from_secs(3000);
-    let tuning = Tuning { election_max, patience: election_max * 3, ..tuning() };
+    let tuning = RaftTuning { election_max, patience: election_max * 3, ..tuning() };
     let mut rig = Rig::voters(tuning).await;
     let dead = rig.leader().await;
     let crashed = rig.crash(dead).await;
@@ -62,7 +62,7 @@ async fn a_dead_leader_is_replaced_long_before_a_silent_one_would_be() {
         leaders.all(|leader| leader.is_some_and(|leader| leader != dead)).then_some(())
     })
     .await;
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
     drop(crashed);
     rig.stop().await;
 }

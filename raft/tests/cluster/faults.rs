@@ -2,22 +2,22 @@
 
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, label, put, tuning};
 use passquorum_domain::ports::{Consensus, Consistency, LeaderReads, ProposeError, ReadError};
-use passquorum_domain::state::instance::Role;
-use passquorum_domain::state::outcome::{Effect, Rejection};
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::outcome::{CommandEffect, Rejection};
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_raft::{Phase, Tuning};
-use passquorum_storage::engine::Refusal;
+use passquorum_raft::{MemberPhase, RaftTuning};
+use passquorum_storage::engine::WriteFault;
 use std::time::Duration;
 use tokio::time::timeout;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_crashed_leader_is_replaced_and_takes_part_again_when_it_is_back() {
     let mut rig = Rig::three().await;
-    assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
     let leader = rig.leader().await;
     let crashed = rig.crash(leader).await;
-    assert!(matches!(commit(&rig.any(), put("meanwhile", "2")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("meanwhile", "2")).await, Ok(CommandEffect::Label(_))));
     let state = rig.any().read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "before").as_deref(), Some("1"));
 
@@ -35,7 +35,7 @@ async fn a_crashed_leader_is_replaced_and_takes_part_again_when_it_is_back() {
 #[tokio::test(flavor = "multi_thread")]
 async fn without_a_quorum_nothing_is_changed_and_it_is_said_and_it_heals() {
     let mut rig = Rig::three().await;
-    assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
     let mut crashed = Vec::new();
     let leader = rig.leader().await;
     let others: Vec<NodeId> = rig.nodes.keys().copied().filter(|id| *id != leader).collect();
@@ -55,7 +55,7 @@ async fn without_a_quorum_nothing_is_changed_and_it_is_said_and_it_heals() {
     for node in crashed {
         rig.restart(node).await;
     }
-    assert!(matches!(commit(&alone, put("after", "2")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&alone, put("after", "2")).await, Ok(CommandEffect::Label(_))));
     let state = alone.read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "refused"), None, "what was said not to be done is not done");
     rig.stop().await;
@@ -66,23 +66,24 @@ async fn a_member_whose_disk_is_full_leaves_service() {
     let mut rig = Rig::three().await;
     let full = rig.leader().await;
     let Disk::Memory(disk) = rig.nodes[&full].disk.clone() else { panic!("not in memory") };
-    disk.raft.refuse_writes(Some(Refusal::DiskFull));
+    disk.raft.refuse_writes(Some(WriteFault::DiskFull));
     // This write may or may not be committed.
     drop(rig.node(full.0).propose(put("full", "1")).await);
-    eventually("it leaves", || (*rig.node(full.0).phase().borrow() == Phase::Failed).then_some(())).await;
+    eventually("it leaves", || (*rig.node(full.0).phase().borrow() == MemberPhase::Failed).then_some(()))
+        .await;
     drop(rig.crash(full).await);
-    assert!(matches!(commit(&rig.any(), put("after", "2")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "2")).await, Ok(CommandEffect::Label(_))));
     rig.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_member_whose_disk_is_full_lets_its_callers_go_however_patient_they_are() {
-    let rig = Rig::first(Tuning { patience: LIMIT * 60, ..tuning() }, Disk::memory()).await;
+    let rig = Rig::first(RaftTuning { patience: LIMIT * 60, ..tuning() }, Disk::memory()).await;
     let Disk::Memory(disk) = rig.nodes[&NodeId(1)].disk.clone() else { panic!("not in memory") };
     let cluster = rig.any();
-    disk.raft.refuse_writes(Some(Refusal::DiskFull));
+    disk.raft.refuse_writes(Some(WriteFault::DiskFull));
     drop(timeout(LIMIT, cluster.propose(put("full", "1"))).await.unwrap());
-    eventually("it leaves", || (*cluster.phase().borrow() == Phase::Failed).then_some(())).await;
+    eventually("it leaves", || (*cluster.phase().borrow() == MemberPhase::Failed).then_some(())).await;
     let written = timeout(LIMIT, cluster.propose(put("late", "2"))).await.unwrap();
     assert_eq!(written, Err(ProposeError::NoQuorum));
     let read = timeout(LIMIT, cluster.read(Consistency::Linearizable)).await.unwrap();
@@ -109,7 +110,7 @@ async fn a_command_that_is_too_large_is_refused_before_the_log() {
     let rig = Rig::first(tuning(), Disk::memory()).await;
     let answer = rig.any().propose(put("large", &"x".repeat(2 << 20))).await;
     assert_eq!(answer, Ok(Err(Rejection::TooLarge)));
-    assert!(matches!(commit(&rig.any(), put("small", "x")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("small", "x")).await, Ok(CommandEffect::Label(_))));
     rig.stop().await;
 }
 
@@ -119,12 +120,12 @@ async fn acknowledged_writes_are_on_disk_after_every_member_went_down() {
     let disk = |n: u32| Disk::Directory(directory.path().join(format!("node-{n}")));
     let mut rig = Rig::first(tuning(), disk(1)).await;
     for n in 2..=3 {
-        let id = rig.join(Role::Voter, disk(n)).await;
+        let id = rig.join(NodeRole::Voter, disk(n)).await;
         rig.wait_for_voter(id).await;
     }
     for n in 0..20 {
         let answer = commit(&rig.any(), put(&format!("label-{n}"), "value")).await;
-        assert!(matches!(answer, Ok(Effect::Label(_))));
+        assert!(matches!(answer, Ok(CommandEffect::Label(_))));
     }
     let ids: Vec<NodeId> = rig.nodes.keys().copied().collect();
     let mut down = Vec::new();
@@ -141,7 +142,7 @@ async fn acknowledged_writes_are_on_disk_after_every_member_went_down() {
     rig.stop().await;
 }
 
-async fn eventually_read(rig: &Rig) -> std::sync::Arc<passquorum_domain::state::State> {
+async fn eventually_read(rig: &Rig) -> std::sync::Arc<passquorum_domain::state::RealmState> {
     let deadline = tokio::time::Instant::now() + Duration::from_secs(60);
     loop {
         if let Ok(state) = rig.any().read(Consistency::Linearizable).await {

@@ -2,11 +2,11 @@
 
 use crate::rig::{Authority, Disk, EPOCH, Rig, commit, eventually, identity, put, realm, tuning};
 use crate::stranger::{FORBIDDEN, REFUSED, REMOVED, STRANGER, Stranger, WELCOME};
-use passquorum_domain::ports::{Membership, Removal};
-use passquorum_domain::rate_limit::Limit;
+use passquorum_domain::ports::{MembershipAdmin, RemovalMode};
+use passquorum_domain::rate_limit::LimitKind;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::instance::Role;
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::{NodeId, RealmId};
 use passquorum_raft::PeerIdentity;
 use tokio::io::AsyncReadExt;
@@ -19,7 +19,7 @@ const VOTE: u8 = 2;
 const PING: u8 = 11;
 
 async fn goes_on(rig: &Rig) {
-    assert!(matches!(commit(&rig.any(), put("still", "here")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("still", "here")).await, Ok(CommandEffect::Label(_))));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -32,20 +32,20 @@ async fn nobody_gets_in_without_a_certificate_of_this_realm() {
     assert_eq!(without.receive().await, None, "no certificate");
 
     let other = Authority::new();
-    let foreign = other.issue(&identity(NodeId(1), Role::Voter));
+    let foreign = other.issue(&identity(NodeId(1), NodeRole::Voter));
     let mut foreign = Stranger::connect(&address, server, &rig.authority, Some(foreign)).await;
     assert_eq!(foreign.receive().await, None, "another authority's certificate");
 
     for strange in [
-        PeerIdentity { realm: RealmId(Uuid::from_u128(1)), ..identity(NodeId(9), Role::Voter) },
-        PeerIdentity { epoch: EPOCH + 1, ..identity(NodeId(9), Role::Voter) },
+        PeerIdentity { realm: RealmId(Uuid::from_u128(1)), ..identity(NodeId(9), NodeRole::Voter) },
+        PeerIdentity { epoch: EPOCH + 1, ..identity(NodeId(9), NodeRole::Voter) },
     ] {
         let certificate = rig.authority.issue(&strange);
         let mut peer = Stranger::connect(&address, server, &rig.authority, Some(certificate)).await;
         assert_eq!(peer.receive().await, Some((REFUSED, vec![STRANGER])), "{strange}");
         assert_eq!(peer.receive().await, None);
     }
-    assert_eq!(realm(), identity(server, Role::Voter).realm);
+    assert_eq!(realm(), identity(server, NodeRole::Voter).realm);
     goes_on(&rig).await;
     rig.stop().await;
 }
@@ -66,11 +66,11 @@ async fn silent_streams_of_one_address_leave_room_for_the_others() {
     for _ in 0..=SHARE {
         held.push(silent(&address).await);
     }
-    eventually("one of them has no place", || (refusals.count(Limit::PeerHandshakes) > 0).then_some(()))
+    eventually("one of them has no place", || (refusals.count(LimitKind::PeerHandshakes) > 0).then_some(()))
         .await;
     let last = held.last_mut().unwrap().read(&mut [0; 1]).await;
     assert_eq!(last.unwrap_or(0), 0, "it is turned away");
-    let certificate = rig.authority.issue(&identity(NodeId(9), Role::Voter));
+    let certificate = rig.authority.issue(&identity(NodeId(9), NodeRole::Voter));
     let mut peer = Stranger::connect(&address, NodeId(1), &rig.authority, Some(certificate)).await;
     assert_eq!(peer.receive().await, Some((WELCOME, vec![])));
     goes_on(&rig).await;
@@ -83,13 +83,13 @@ async fn a_removed_node_is_refused_at_once_on_open_and_on_new_streams() {
     let leader = rig.leader().await;
     let leaving = rig.follower().await;
     let address = rig.nodes[&leader].address.clone();
-    let certificate = rig.authority.issue(&identity(leaving, Role::Voter));
+    let certificate = rig.authority.issue(&identity(leaving, NodeRole::Voter));
     let mut open = Stranger::connect(&address, leader, &rig.authority, Some(certificate.clone())).await;
     assert_eq!(open.receive().await, Some((WELCOME, vec![])));
     open.send(0, PING, &[]).await;
     assert!(open.receive().await.is_some());
 
-    rig.node(leader.0).remove(leaving, Removal::Careful, Actor::Realm).await.unwrap();
+    rig.node(leader.0).remove(leaving, RemovalMode::Safe, Actor::Realm).await.unwrap();
     eventually("this node knows, though another may have removed it", || {
         let state = rig.node(leader.0).progress().state;
         state.instance(leaving).is_some_and(|gone| gone.is_removed()).then_some(())
@@ -111,7 +111,7 @@ async fn an_absurd_length_and_an_unknown_tag_end_the_stream_and_nothing_else() {
     let rig = Rig::first(tuning(), Disk::memory()).await;
     let address = rig.nodes[&NodeId(1)].address.clone();
     for (length, tag) in [(u32::MAX, VOTE), (u32::MAX, 1), (0, 77), (1, PING), (0, WELCOME)] {
-        let certificate = rig.authority.issue(&identity(NodeId(9), Role::Voter));
+        let certificate = rig.authority.issue(&identity(NodeId(9), NodeRole::Voter));
         let mut peer = Stranger::connect(&address, NodeId(1), &rig.authority, Some(certificate)).await;
         assert_eq!(peer.receive().await, Some((WELCOME, vec![])));
         peer.send(length, tag, &[]).await;
@@ -126,9 +126,9 @@ async fn a_learner_that_asks_for_a_vote_is_refused_before_its_payload_is_read() 
     let rig = Rig::first(tuning(), Disk::memory()).await;
     let address = rig.nodes[&NodeId(1)].address.clone();
     let before = rig.any().leadership().borrow().term;
-    let id = rig.admit(Role::SiteLearner, "127.0.0.1:1").await;
+    let id = rig.admit(NodeRole::SiteLearner, "127.0.0.1:1").await;
     // The role in the registry counts, not the role in the certificate.
-    for certified in [Role::SiteLearner, Role::Voter] {
+    for certified in [NodeRole::SiteLearner, NodeRole::Voter] {
         let certificate = rig.authority.issue(&identity(id, certified));
         let mut peer = Stranger::connect(&address, NodeId(1), &rig.authority, Some(certificate)).await;
         assert_eq!(peer.receive().await, Some((WELCOME, vec![])));

@@ -2,13 +2,13 @@
 
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, label, put, record, tuning};
 use passquorum_domain::ports::{
-    Consensus, Consistency, MemberRole, Membership, MembershipError, ProposeError, Removal,
+    Consensus, Consistency, MemberRole, MembershipAdmin, MembershipError, ProposeError, RemovalMode,
 };
 use passquorum_domain::state::audit::{Actor, AuditEvent};
-use passquorum_domain::state::instance::Role;
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::{Phase, Tuning};
+use passquorum_raft::{MemberPhase, RaftTuning};
 use std::time::Duration;
 
 #[tokio::test(flavor = "multi_thread")]
@@ -16,7 +16,7 @@ async fn leadership_moves_to_the_node_that_is_asked_for() {
     // The timeouts are so long that no node starts an election on its own, however slow the machine is.
     let election_min = Duration::from_secs(10);
     let election_max = Duration::from_secs(20);
-    let rig = Rig::voters(Tuning { election_min, election_max, patience: LIMIT, ..tuning() }).await;
+    let rig = Rig::voters(RaftTuning { election_min, election_max, patience: LIMIT, ..tuning() }).await;
     let leader = rig.leader().await;
     let target = rig.follower().await;
     // The request goes to a follower.
@@ -24,7 +24,7 @@ async fn leadership_moves_to_the_node_that_is_asked_for() {
     assert_eq!(moved, Ok(target));
     assert_eq!(rig.leader().await, target);
     assert_ne!(leader, target);
-    assert!(matches!(commit(&rig.node(leader.0), put("after", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.node(leader.0), put("after", "1")).await, Ok(CommandEffect::Label(_))));
     let state = rig.any().read(Consistency::Linearizable).await.unwrap();
     assert!(state.audit().any(|record| record.event == AuditEvent::LeadershipTransferred(target)));
     rig.stop().await;
@@ -41,27 +41,27 @@ async fn a_leader_that_stops_in_good_order_hands_over_first() {
         others.all(|seen| seen.is_some_and(|seen| seen != leader)).then_some(())
     })
     .await;
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(Effect::Label(_))));
-    assert_eq!(*leaving.cluster.phase().borrow(), Phase::Stopped);
+    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert_eq!(*leaving.cluster.phase().borrow(), MemberPhase::Stopped);
     rig.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_learner_reads_and_writes_through_the_leader_but_never_votes() {
     let mut rig = Rig::three().await;
-    let id = rig.join(Role::SiteLearner, Disk::memory()).await;
+    let id = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     let learner = rig.node(id.0);
-    assert!(matches!(commit(&learner, put("from-site", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&learner, put("from-site", "1")).await, Ok(CommandEffect::Label(_))));
     let state = learner.read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "from-site").as_deref(), Some("1"));
 
     let leader = rig.node(rig.leader().await.0);
     assert_eq!(
         leader.promote(id, Actor::Realm).await,
-        Err(MembershipError::RoleForbids(id, Role::SiteLearner))
+        Err(MembershipError::RoleForbids(id, NodeRole::SiteLearner))
     );
     assert_eq!(
-        learner.remove(NodeId(1), Removal::Careful, Actor::Realm).await,
+        learner.remove(NodeId(1), RemovalMode::Safe, Actor::Realm).await,
         Err(MembershipError::Propose(ProposeError::Forbidden { voters: vec!["127.0.0.1".into(); 3] }))
     );
     let status = leader.status();
@@ -75,19 +75,19 @@ async fn a_removed_node_stops_and_the_realm_goes_on_without_it() {
     let mut rig = Rig::three().await;
     let leaving = rig.follower().await;
     let leader = rig.leader().await;
-    rig.node(leader.0).remove(leaving, Removal::Careful, Actor::Realm).await.unwrap();
+    rig.node(leader.0).remove(leaving, RemovalMode::Safe, Actor::Realm).await.unwrap();
     let gone = rig.nodes.remove(&leaving).unwrap();
     let mut phase = gone.cluster.phase();
-    let removed = phase.wait_for(|phase| *phase == Phase::Removed);
+    let removed = phase.wait_for(|phase| *phase == MemberPhase::Removed);
     tokio::time::timeout(LIMIT, removed).await.unwrap().unwrap();
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
     eventually("it is no member any more", || {
         let status = rig.node(leader.0).status();
         status.members.iter().all(|member| member.id != leaving).then_some(())
     })
     .await;
     assert_eq!(
-        rig.node(leader.0).remove(leaving, Removal::Careful, Actor::Realm).await,
+        rig.node(leader.0).remove(leaving, RemovalMode::Safe, Actor::Realm).await,
         Err(MembershipError::NoSuchNode(leaving))
     );
     gone.cluster.halt().await;
@@ -99,12 +99,12 @@ async fn a_leader_can_be_removed_and_another_takes_over() {
     let mut rig = Rig::three().await;
     let leader = rig.leader().await;
     let follower = rig.follower().await;
-    rig.node(follower.0).remove(leader, Removal::Careful, Actor::Realm).await.unwrap();
+    rig.node(follower.0).remove(leader, RemovalMode::Safe, Actor::Realm).await.unwrap();
     let gone = rig.nodes.remove(&leader).unwrap();
     let mut phase = gone.cluster.phase();
-    let removed = phase.wait_for(|phase| *phase == Phase::Removed);
+    let removed = phase.wait_for(|phase| *phase == MemberPhase::Removed);
     tokio::time::timeout(LIMIT, removed).await.unwrap().unwrap();
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
     gone.cluster.halt().await;
     rig.stop().await;
 }
@@ -130,13 +130,13 @@ async fn a_removal_that_would_leave_no_majority_is_refused() {
     let crashed = rig.crash(down).await;
     let leader = rig.leader().await;
     let other = *rig.nodes.keys().find(|id| **id != leader).unwrap();
-    let refused = rig.node(leader.0).remove(other, Removal::Careful, Actor::Realm).await;
+    let refused = rig.node(leader.0).remove(other, RemovalMode::Safe, Actor::Realm).await;
     assert!(matches!(refused, Err(MembershipError::QuorumAtRisk(_))), "{refused:?}");
-    rig.node(leader.0).remove(down, Removal::Careful, Actor::Realm).await.unwrap();
+    rig.node(leader.0).remove(down, RemovalMode::Safe, Actor::Realm).await.unwrap();
     drop(crashed);
 
     let alone = Rig::first(tuning(), Disk::memory()).await;
-    let refused = alone.node(1).remove(NodeId(1), Removal::Careful, Actor::Realm).await;
+    let refused = alone.node(1).remove(NodeId(1), RemovalMode::Safe, Actor::Realm).await;
     assert!(matches!(refused, Err(MembershipError::QuorumAtRisk(_))), "{refused:?}");
     alone.stop().await;
     rig.stop().await;
@@ -144,22 +144,22 @@ async fn a_removal_that_would_leave_no_majority_is_refused() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_wiped_node_comes_back_under_a_new_id_by_snapshot() {
-    let tuning = Tuning { snapshot_every: 30, keep_entries: 5, ..tuning() };
+    let tuning = RaftTuning { snapshot_every: 30, keep_entries: 5, ..tuning() };
     let mut rig = Rig::first(tuning, Disk::memory()).await;
     for _ in 0..2 {
-        let id = rig.join(Role::Voter, Disk::memory()).await;
+        let id = rig.join(NodeRole::Voter, Disk::memory()).await;
         rig.wait_for_voter(id).await;
     }
     let wiped = rig.follower().await;
     drop(rig.crash(wiped).await);
     let leader = rig.leader().await;
-    rig.node(leader.0).remove(wiped, Removal::Careful, Actor::Realm).await.unwrap();
+    rig.node(leader.0).remove(wiped, RemovalMode::Safe, Actor::Realm).await.unwrap();
     let large = "x".repeat(60_000);
     for n in 0..100 {
         assert!(commit(&rig.any(), put(&format!("large-{}", n % 10), &large)).await.is_ok());
         assert!(commit(&rig.any(), record()).await.is_ok());
     }
-    let id = rig.join(Role::Voter, Disk::memory()).await;
+    let id = rig.join(NodeRole::Voter, Disk::memory()).await;
     assert!(id > wiped, "the old id is never used again");
     rig.wait_for_voter(id).await;
     let newcomer = rig.node(id.0);
@@ -174,7 +174,7 @@ async fn a_wiped_node_comes_back_under_a_new_id_by_snapshot() {
 /// Waits until every member's registry has the node at this address.
 async fn wait_for_move(rig: &Rig, node: NodeId, address: &str) {
     eventually("every member knows where the node is", || {
-        let knows = |state: &passquorum_domain::state::State| {
+        let knows = |state: &passquorum_domain::state::RealmState| {
             state.instance(node).is_some_and(|instance| instance.cluster_address == address)
         };
         rig.nodes.values().all(|member| knows(&member.cluster.local())).then_some(())
@@ -187,21 +187,21 @@ async fn a_node_that_comes_back_at_another_address_tells_the_others() {
     let mut rig = Rig::three().await;
     let moved = rig.follower().await;
     let node = rig.crash(moved).await;
-    assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(CommandEffect::Label(_))));
     let address = rig.restart_elsewhere(node).await;
     wait_for_move(&rig, moved, &address).await;
     // The node is reachable at its new address: with another voter down, every commit needs it.
     let leader = rig.leader().await;
     let other = *rig.nodes.keys().find(|node| ![leader, moved].contains(node)).unwrap();
     drop(rig.crash(other).await);
-    assert!(matches!(commit(&rig.node(leader.0), put("after", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.node(leader.0), put("after", "1")).await, Ok(CommandEffect::Label(_))));
     rig.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn an_operator_says_where_a_node_of_the_perimeter_is() {
     let mut rig = Rig::three().await;
-    let moved = rig.join(Role::DmzLearner, Disk::memory()).await;
+    let moved = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let node = rig.crash(moved).await;
     let address = rig.restart_elsewhere(node).await;
     let voter = rig.node(rig.follower().await.0);
@@ -214,7 +214,7 @@ async fn an_operator_says_where_a_node_of_the_perimeter_is() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_learner_is_called_silent_once_it_is_and_not_before() {
     let mut rig = Rig::three().await;
-    let dmz = rig.join(Role::DmzLearner, Disk::memory()).await;
+    let dmz = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let gone = rig.follower().await;
     let leader = rig.node(rig.leader().await.0);
     let answers = |node: NodeId| {

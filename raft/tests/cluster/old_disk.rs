@@ -2,9 +2,9 @@
 
 use crate::rig::{Disk, Node, Rig, commit, eventually, label, put};
 use passquorum_domain::ports::{Consensus, Consistency};
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::{Phase, StartError};
+use passquorum_raft::{ClusterStartError, MemberPhase};
 use passquorum_storage::MemoryDisk;
 
 fn image(node: &Node) -> Disk {
@@ -13,7 +13,7 @@ fn image(node: &Node) -> Disk {
 }
 
 async fn write_everywhere(rig: &Rig, name: &str) {
-    assert!(matches!(commit(&rig.any(), put(name, "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put(name, "1")).await, Ok(CommandEffect::Label(_))));
     eventually("every member has applied it", || {
         rig.nodes.values().all(|node| label(&node.cluster.local(), name).is_some()).then_some(())
     })
@@ -23,20 +23,20 @@ async fn write_everywhere(rig: &Rig, name: &str) {
 /// Restarts a member on a different disk. The cluster must refuse it and stay unharmed.
 async fn is_refused(rig: &mut Rig, id: NodeId, disk: Disk) {
     let node = rig.crash(id).await;
-    assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(CommandEffect::Label(_))));
     rig.restart(Node { disk, ..node }).await;
     eventually("it is recognised", || {
         let status = rig.nodes[&id].cluster.status();
         assert!(!status.takes_part || status.members.is_empty(), "nobody may be sent to an old copy");
-        (*rig.nodes[&id].cluster.phase().borrow() == Phase::Outdated).then_some(())
+        (*rig.nodes[&id].cluster.phase().borrow() == MemberPhase::Outdated).then_some(())
     })
     .await;
     let node = rig.crash(id).await;
     let refused = rig.try_restart(node).await.unwrap_err();
-    assert!(matches!(refused, StartError::Outdated), "{refused}");
+    assert!(matches!(refused, ClusterStartError::Outdated), "{refused}");
     assert!(refused.to_string().contains("PQ-OLD-DISK"), "{refused}");
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(Effect::Label(_))));
-    assert!(rig.nodes.values().all(|node| *node.cluster.phase().borrow() == Phase::Running));
+    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
+    assert!(rig.nodes.values().all(|node| *node.cluster.phase().borrow() == MemberPhase::Running));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -89,11 +89,11 @@ async fn a_leaders_old_copy_is_refused_even_if_it_comes_back_before_anybody_stan
     let node = rig.crash(id).await;
     rig.restart(Node { disk: old, ..node }).await;
     eventually("it is recognised", || {
-        (*rig.nodes[&id].cluster.phase().borrow() == Phase::Outdated).then_some(())
+        (*rig.nodes[&id].cluster.phase().borrow() == MemberPhase::Outdated).then_some(())
     })
     .await;
     drop(rig.crash(id).await);
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
     let state = rig.any().read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "after-the-copy").as_deref(), Some("1"));
     rig.stop().await;

@@ -4,13 +4,15 @@
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, identity, label, put, tuning};
 use crate::stranger::{ANSWER, FORBIDDEN, REFUSED, Stranger, Taken, WELCOME};
 use async_trait::async_trait;
-use passquorum_domain::ports::{Consensus, Consistency, Membership, ProposeError, ReadError, Removal};
-use passquorum_domain::rate_limit::Limit;
+use passquorum_domain::ports::{
+    Consensus, Consistency, MembershipAdmin, ProposeError, ReadError, RemovalMode,
+};
+use passquorum_domain::rate_limit::LimitKind;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::instance::Role;
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::{Cluster, Gateway, GatewayError, Phase, Repeat};
+use passquorum_raft::{Cluster, Gateway, GatewayError, MemberPhase, ResendSafety};
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
 use tokio::net::TcpListener;
@@ -54,12 +56,12 @@ fn open_gateways(rig: &Rig) -> Vec<Arc<Echo>> {
 }
 
 async fn ask(node: &Cluster) -> Result<String, GatewayError> {
-    ask_and_judge(node, Repeat::Harmless, |_| false).await
+    ask_and_judge(node, ResendSafety::Safe, |_| false).await
 }
 
 async fn ask_and_judge(
     node: &Cluster,
-    repeat: Repeat,
+    repeat: ResendSafety,
     is_cut_off: fn(&[u8]) -> bool,
 ) -> Result<String, GatewayError> {
     let answer = node.ask_a_voter(Zeroizing::new(b"step".to_vec()), repeat, is_cut_off).await;
@@ -80,7 +82,7 @@ async fn steps_go_to_voters_over_the_streams_that_they_lend_and_to_another_when_
     let voters: Vec<_> = rig.nodes.keys().copied().collect();
     let echoes = open_gateways(&rig);
     // The rig does not let perimeter nodes dial.
-    let id = rig.join(Role::DmzLearner, Disk::memory()).await;
+    let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let node = rig.node(id.0);
     until_lent_by(&node, &voters).await;
     let mut answered = BTreeSet::new();
@@ -92,7 +94,7 @@ async fn steps_go_to_voters_over_the_streams_that_they_lend_and_to_another_when_
 
     // The node still follows the log, and knows whether there is a quorum.
     let leader = rig.leader().await;
-    assert!(matches!(commit(&rig.node(leader.0), put("a", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.node(leader.0), put("a", "1")).await, Ok(CommandEffect::Label(_))));
     eventually("it has what was written", || label(&node.local(), "a")).await;
     eventually("it knows of the quorum", || node.status().quorum.then_some(())).await;
     assert_eq!(node.read(Consistency::Linearizable).await.map(drop), Err(ReadError::NoQuorum));
@@ -123,17 +125,17 @@ async fn steps_go_to_voters_over_the_streams_that_they_lend_and_to_another_when_
 async fn what_may_be_repeated_goes_on_to_the_one_voter_that_is_not_cut_off_and_the_rest_then_goes_there() {
     let mut rig = Rig::three().await;
     let echoes = open_gateways(&rig);
-    let id = rig.join(Role::DmzLearner, Disk::memory()).await;
+    let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let node = rig.node(id.0);
     until_lent_by(&node, &[NodeId(1), NodeId(2), NodeId(3)]).await;
     let is_cut_off = |answer: &[u8]| !answer.starts_with(b"3:");
     for (repeat, answered) in
-        [(Repeat::Never, "1:step"), (Repeat::Harmless, "3:step"), (Repeat::Never, "3:step")]
+        [(ResendSafety::Unsafe, "1:step"), (ResendSafety::Safe, "3:step"), (ResendSafety::Unsafe, "3:step")]
     {
         assert_eq!(ask_and_judge(&node, repeat, is_cut_off).await.as_deref(), Ok(answered), "{repeat:?}");
     }
     // The node does not retry the voters that recently reported being cut off.
-    assert_eq!(ask_and_judge(&node, Repeat::Harmless, |_| true).await.as_deref(), Ok("3:step"));
+    assert_eq!(ask_and_judge(&node, ResendSafety::Safe, |_| true).await.as_deref(), Ok("3:step"));
     let asked: Vec<_> = echoes.iter().map(|echo| echo.asked_by.lock().unwrap().len()).collect();
     assert_eq!(asked, [1, 1, 3]);
     rig.stop().await;
@@ -158,7 +160,7 @@ async fn a_flood_from_the_perimeter_is_refused_and_the_voters_go_on() {
     for node in rig.nodes.values() {
         node.cluster.open_gateway(Arc::clone(&slow) as _);
     }
-    let id = rig.join(Role::DmzLearner, Disk::memory()).await;
+    let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let node = rig.node(id.0);
     until_lent_by(&node, &voters).await;
     let mut asked = tokio::task::JoinSet::new();
@@ -172,9 +174,10 @@ async fn a_flood_from_the_perimeter_is_refused_and_the_voters_go_on() {
         let answer = timeout(LIMIT, asked.join_next()).await.expect("what has no place is refused at once");
         assert_eq!(answer.unwrap().unwrap(), Err(GatewayError::Busy));
     }
-    let counted: u64 = voters.iter().map(|voter| rig.node(voter.0).refusals().count(Limit::Gateway)).sum();
+    let counted: u64 =
+        voters.iter().map(|voter| rig.node(voter.0).refusals().count(LimitKind::Gateway)).sum();
     assert!(counted >= refused as u64, "{counted}");
-    assert!(matches!(commit(&rig.any(), put("still", "here")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("still", "here")).await, Ok(CommandEffect::Label(_))));
     slow.0.add_permits(FLOOD);
     while let Some(answer) = asked.join_next().await {
         assert_eq!(answer.unwrap(), Ok("step".to_owned()));
@@ -187,8 +190,8 @@ async fn with_the_certificate_of_a_perimeter_node_every_request_but_a_visitors_i
     let rig = Rig::first(tuning(), Disk::memory()).await;
     open_gateways(&rig);
     let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let id = rig.admit(Role::DmzLearner, &listener.local_addr().unwrap().to_string()).await;
-    let taken = Taken::over(listener, &rig.authority, id, Role::DmzLearner);
+    let id = rig.admit(NodeRole::DmzLearner, &listener.local_addr().unwrap().to_string()).await;
+    let taken = Taken::over(listener, &rig.authority, id, NodeRole::DmzLearner);
     for request in REQUESTS {
         let mut stream = taken.stream_that_begins_with(LEND).await;
         stream.send(0, request, &[]).await;
@@ -205,30 +208,30 @@ async fn with_the_certificate_of_a_perimeter_node_every_request_but_a_visitors_i
     let mut stream = taken.stream_that_begins_with(LEND).await;
     stream.send(80 * 1024 + 1, GATEWAY, &[]).await;
     assert_eq!(stream.receive().await, None);
-    assert!(matches!(commit(&rig.any(), put("still", "here")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("still", "here")).await, Ok(CommandEffect::Label(_))));
     rig.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn no_stream_is_taken_from_the_perimeter_and_only_a_voters_there() {
     let mut rig = Rig::three().await;
-    let id = rig.join(Role::DmzLearner, Disk::memory()).await;
+    let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     until_lent_by(&rig.node(id.0), &[NodeId(1), NodeId(2), NodeId(3)]).await;
-    let learner = rig.admit(Role::SiteLearner, "127.0.0.1:1").await;
+    let learner = rig.admit(NodeRole::SiteLearner, "127.0.0.1:1").await;
     eventually("the node knows the learner", || rig.node(id.0).local().instance(learner).map(drop)).await;
-    let meet = async |from: NodeId, role: Role, to: NodeId| {
+    let meet = async |from: NodeId, role: NodeRole, to: NodeId| {
         let certificate = rig.authority.issue(&identity(from, role));
         let address = &rig.nodes[&to].address;
         Stranger::connect(address, to, &rig.authority, Some(certificate)).await.receive().await
     };
     let refused = Some((REFUSED, vec![FORBIDDEN]));
-    assert_eq!(meet(id, Role::DmzLearner, NodeId(1)).await, refused);
+    assert_eq!(meet(id, NodeRole::DmzLearner, NodeId(1)).await, refused);
     // The role in the registry counts, not the role in the certificate.
-    assert_eq!(meet(id, Role::Voter, NodeId(1)).await, refused);
-    assert_eq!(meet(learner, Role::SiteLearner, id).await, refused);
-    assert_eq!(meet(learner, Role::Voter, id).await, refused);
-    assert_eq!(meet(NodeId(1), Role::Voter, id).await, Some((WELCOME, vec![])));
-    assert_eq!(meet(learner, Role::SiteLearner, NodeId(1)).await, Some((WELCOME, vec![])));
+    assert_eq!(meet(id, NodeRole::Voter, NodeId(1)).await, refused);
+    assert_eq!(meet(learner, NodeRole::SiteLearner, id).await, refused);
+    assert_eq!(meet(learner, NodeRole::Voter, id).await, refused);
+    assert_eq!(meet(NodeId(1), NodeRole::Voter, id).await, Some((WELCOME, vec![])));
+    assert_eq!(meet(learner, NodeRole::SiteLearner, NodeId(1)).await, Some((WELCOME, vec![])));
     rig.stop().await;
 }
 
@@ -236,13 +239,15 @@ async fn no_stream_is_taken_from_the_perimeter_and_only_a_voters_there() {
 async fn a_perimeter_node_that_is_removed_loses_its_streams() {
     let mut rig = Rig::three().await;
     open_gateways(&rig);
-    let id = rig.join(Role::DmzLearner, Disk::memory()).await;
+    let id = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let node = rig.node(id.0);
     until_lent_by(&node, &[NodeId(1), NodeId(2), NodeId(3)]).await;
     let leader = rig.leader().await;
-    rig.node(leader.0).remove(id, Removal::Careful, Actor::Realm).await.unwrap();
-    eventually("it is told that it was removed", || (*node.phase().borrow() == Phase::Removed).then_some(()))
-        .await;
+    rig.node(leader.0).remove(id, RemovalMode::Safe, Actor::Realm).await.unwrap();
+    eventually("it is told that it was removed", || {
+        (*node.phase().borrow() == MemberPhase::Removed).then_some(())
+    })
+    .await;
     let until_nobody_answers = async { while ask(&node).await != Err(GatewayError::NoVoter) {} };
     timeout(LIMIT, until_nobody_answers).await.expect("nobody does anything for it");
     drop(node);

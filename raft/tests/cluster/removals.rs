@@ -2,18 +2,18 @@
 //! It is refused if it would stop the realm.
 
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, label, put, tuning};
-use passquorum_domain::ports::{Consensus, Membership, MembershipError, Removal};
+use passquorum_domain::ports::{Consensus, MembershipAdmin, MembershipError, RemovalMode};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
-use passquorum_domain::state::instance::Role;
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::Tuning;
+use passquorum_raft::RaftTuning;
 use std::time::Duration;
 
-async fn voters(tuning: Tuning, count: usize) -> Rig {
+async fn voters(tuning: RaftTuning, count: usize) -> Rig {
     let mut rig = Rig::voters(tuning).await;
     while rig.nodes.len() < count {
-        let id = rig.join(Role::Voter, Disk::memory()).await;
+        let id = rig.join(NodeRole::Voter, Disk::memory()).await;
         rig.wait_for_voter(id).await;
     }
     rig
@@ -52,7 +52,7 @@ async fn a_removal_outlives_the_leader_that_decided_it() {
     let operator = Actor::LocalOperator(leader);
     let asked = tokio::spawn({
         let operator = operator.clone();
-        async move { first.remove(leaving, Removal::Careful, operator).await }
+        async move { first.remove(leaving, RemovalMode::Safe, operator).await }
     });
     let mut states = rig.node(witness.0).states();
     let decided = states.wait_for(|state| !state.instance(leaving).unwrap().is_active());
@@ -64,7 +64,7 @@ async fn a_removal_outlives_the_leader_that_decided_it() {
     assert_eq!(recorded.len(), 2, "each step once: {recorded:?}");
     assert_eq!(recorded[0], (operator, AuditEvent::NodeLeaving(leaving)));
     assert_eq!(recorded[1].1, AuditEvent::NodeRemoved(leaving));
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
     asked.abort();
     gone.cluster.halt().await;
     rig.stop().await;
@@ -73,21 +73,21 @@ async fn a_removal_outlives_the_leader_that_decided_it() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_that_was_away_does_not_wait_for_a_voter_that_was_removed_meanwhile() {
     let mut rig = Rig::first(tuning(), Disk::memory()).await;
-    let second = rig.join(Role::Voter, Disk::memory()).await;
+    let second = rig.join(NodeRole::Voter, Disk::memory()).await;
     rig.wait_for_voter(second).await;
-    let away = rig.join(Role::SiteLearner, Disk::memory()).await;
+    let away = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     eventually("the learner knows both voters", || {
         (rig.node(away.0).progress().voters.len() == 2).then_some(())
     })
     .await;
     let node = rig.crash(away).await;
     let removed = rig.follower().await;
-    rig.node(rig.leader().await.0).remove(removed, Removal::Forced, Actor::Realm).await.unwrap();
+    rig.node(rig.leader().await.0).remove(removed, RemovalMode::Forced, Actor::Realm).await.unwrap();
     let gone = rig.nodes.remove(&removed).unwrap();
     wait_for_removal(&rig, removed).await;
     gone.cluster.halt().await;
     rig.restart(node).await;
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
     eventually("the node follows", || label(&rig.node(away.0).local(), "after").map(drop)).await;
     rig.stop().await;
 }
@@ -97,7 +97,7 @@ async fn a_node_that_waits_for_a_majority_learns_of_a_voter_that_joins_meanwhile
     let mut rig = Rig::wired().await;
     let reachable = rig.leader().await;
     let replaced = rig.follower().await;
-    let away = rig.join(Role::SiteLearner, Disk::memory()).await;
+    let away = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     eventually("the learner knows the voters", || {
         (rig.node(away.0).progress().voters.len() == 3).then_some(())
     })
@@ -107,7 +107,7 @@ async fn a_node_that_waits_for_a_majority_learns_of_a_voter_that_joins_meanwhile
         rig.wires.as_ref().unwrap().block(away, &voter.address);
     }
     rig.restart(node).await;
-    assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("meanwhile", "1")).await, Ok(CommandEffect::Label(_))));
     assert!(!rig.node(away.0).status().takes_part);
     drop(rig.crash(replaced).await);
     rig.join_in_place_of(replaced).await;
@@ -118,7 +118,7 @@ async fn a_node_that_waits_for_a_majority_learns_of_a_voter_that_joins_meanwhile
 #[tokio::test(start_paused = true)]
 async fn a_node_that_started_beside_a_dead_voter_stops_dialing_it_once_it_is_removed() {
     let mut rig = Rig::wired().await;
-    let learner = rig.join(Role::SiteLearner, Disk::memory()).await;
+    let learner = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
     eventually("the learner knows the voters", || {
         (rig.node(learner.0).progress().voters.len() == 3).then_some(())
     })
@@ -129,7 +129,7 @@ async fn a_node_that_started_beside_a_dead_voter_stops_dialing_it_once_it_is_rem
     let node = rig.crash(learner).await;
     rig.restart(node).await;
     eventually("the learner takes part", || rig.node(learner.0).status().takes_part.then_some(())).await;
-    rig.node(leader.0).remove(dead.id, Removal::Forced, Actor::Realm).await.unwrap();
+    rig.node(leader.0).remove(dead.id, RemovalMode::Forced, Actor::Realm).await.unwrap();
     let last_dialed = || rig.wires.as_ref().unwrap().last_dialed(learner, &dead.address);
     eventually("the learner leaves the address alone", || {
         last_dialed().filter(|at| at.elapsed() > Duration::from_secs(10))
@@ -147,14 +147,14 @@ async fn the_last_spare_voter_is_given_up_by_force_only() {
     let living = others.next().unwrap();
     drop(rig.crash(down).await);
     let cluster = rig.node(rig.leader().await.0);
-    match cluster.remove(living, Removal::Careful, Actor::Realm).await {
+    match cluster.remove(living, RemovalMode::Safe, Actor::Realm).await {
         Err(MembershipError::NoSpare(text)) => {
             assert!(text.contains(&format!("node {down} does not answer")), "{text}");
         }
         other => panic!("{other:?}"),
     }
     assert!(rig.any().local().instance(living).unwrap().is_active(), "a refusal changes nothing");
-    cluster.remove(living, Removal::Forced, Actor::Realm).await.unwrap();
+    cluster.remove(living, RemovalMode::Forced, Actor::Realm).await.unwrap();
     let gone = rig.nodes.remove(&living).unwrap();
     wait_for_removal(&rig, living).await;
     gone.cluster.halt().await;
@@ -163,7 +163,7 @@ async fn the_last_spare_voter_is_given_up_by_force_only() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_voter_that_is_silent_for_too_long_is_removed_when_three_are_left() {
-    let tuning = Tuning {
+    let tuning = RaftTuning {
         dead_voter_after: Some(Duration::from_secs(1)),
         stabilisation: Duration::from_millis(300),
         ..tuning()
@@ -177,17 +177,17 @@ async fn a_voter_that_is_silent_for_too_long_is_removed_when_three_are_left() {
         recorded,
         [(Actor::Realm, AuditEvent::NodeLeaving(silent)), (Actor::Realm, AuditEvent::NodeRemoved(silent))]
     );
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
     rig.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_learner_that_is_silent_for_too_long_is_removed_and_silent_voters_are_not() {
-    let tuning = Tuning { dead_learner_after: Some(Duration::from_secs(1)), ..tuning() };
+    let tuning = RaftTuning { dead_learner_after: Some(Duration::from_secs(1)), ..tuning() };
     let mut rig = voters(tuning, 4).await;
-    let learner = rig.join(Role::DmzLearner, Disk::memory()).await;
+    let learner = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     // Among equally silent learners the newest is removed first, so these two would go first if they counted as silent.
-    let living = [Role::SiteLearner, Role::DmzLearner];
+    let living = [NodeRole::SiteLearner, NodeRole::DmzLearner];
     let living = [rig.join(living[0], Disk::memory()).await, rig.join(living[1], Disk::memory()).await];
     let voter = rig.follower().await;
     drop(rig.crash(voter).await);
@@ -214,9 +214,9 @@ async fn a_newcomer_takes_the_place_of_a_dead_voter_and_that_one_goes() {
     let events: Vec<_> = state.audit().map(|record| record.event.clone()).collect();
     let place = |event: AuditEvent| events.iter().position(|found| *found == event).unwrap();
     assert!(
-        place(AuditEvent::NodeRoleChanged(newcomer, Role::Voter)) < place(AuditEvent::NodeLeaving(dead)),
+        place(AuditEvent::NodeRoleChanged(newcomer, NodeRole::Voter)) < place(AuditEvent::NodeLeaving(dead)),
         "the newcomer votes before the dead one goes"
     );
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
     rig.stop().await;
 }

@@ -3,14 +3,14 @@
 
 use crate::rig::{Authority, Disk, Rig, commit, eventually, identity, label, put, tuning};
 use crate::stranger::Stranger;
-use passquorum_domain::ports::{Consensus, Consistency, Membership, MembershipError, Removal};
-use passquorum_domain::state::State;
+use passquorum_domain::ports::{Consensus, Consistency, MembershipAdmin, MembershipError, RemovalMode};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
-use passquorum_domain::state::instance::{Instance, Role};
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::instance::{Instance, NodeRole};
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_raft::{Certified, Certifier, TlsError};
+use passquorum_raft::{CertificateSigner, PeerTlsError, SignedCertificate};
 use rustls_pki_types::CertificateDer;
 use rustls_pki_types::pem::PemObject as _;
 use std::sync::Arc;
@@ -20,12 +20,12 @@ struct Signature;
 
 const UNTIL: Timestamp = Timestamp(1_900_000_000_000);
 
-impl Certifier for Signature {
-    fn certify(&self, _: &State, node: &Instance, csr: &str) -> Result<Certified, String> {
+impl CertificateSigner for Signature {
+    fn certify(&self, _: &RealmState, node: &Instance, csr: &str) -> Result<SignedCertificate, String> {
         if csr == "bad" {
             return Err("no signing request".into());
         }
-        Ok(Certified { certificate: format!("{} {} {csr}", node.id, node.role), until: UNTIL })
+        Ok(SignedCertificate { certificate: format!("{} {} {csr}", node.id, node.role), until: UNTIL })
     }
 }
 
@@ -36,8 +36,8 @@ fn certify_everywhere(rig: &Rig) {
 #[tokio::test(flavor = "multi_thread")]
 async fn every_role_gets_a_certificate_for_the_name_that_it_has() {
     let mut rig = Rig::three().await;
-    let site = rig.join(Role::SiteLearner, Disk::memory()).await;
-    let dmz = rig.join(Role::DmzLearner, Disk::memory()).await;
+    let site = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
+    let dmz = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     certify_everywhere(&rig);
     let leader = rig.leader().await;
     let follower = rig.follower().await;
@@ -62,7 +62,7 @@ async fn a_node_that_was_removed_gets_none() {
     let mut rig = Rig::three().await;
     certify_everywhere(&rig);
     let leaving = rig.follower().await;
-    rig.node(rig.leader().await.0).remove(leaving, Removal::Careful, Actor::Realm).await.unwrap();
+    rig.node(rig.leader().await.0).remove(leaving, RemovalMode::Safe, Actor::Realm).await.unwrap();
     let gone = rig.nodes.remove(&leaving).unwrap();
     let refused = gone.cluster.renew_certificate("key".into(), Actor::Realm).await;
     assert!(refused.is_err(), "{refused:?}");
@@ -86,7 +86,7 @@ async fn streams_stay_open_while_every_node_changes_its_certificate_and_new_ones
             node.tls.put_in_use(renewed);
             assert_eq!(shown().await, der);
             let key = format!("round-{round}-{}", node.id);
-            assert!(matches!(commit(&node.cluster, put(&key, "1")).await, Ok(Effect::Label(_))));
+            assert!(matches!(commit(&node.cluster, put(&key, "1")).await, Ok(CommandEffect::Label(_))));
         }
     }
     // A restarted node opens new streams to all peers.
@@ -105,11 +105,11 @@ async fn streams_stay_open_while_every_node_changes_its_certificate_and_new_ones
 async fn a_certificate_of_somebody_else_or_of_another_authority_is_not_taken() {
     let rig = Rig::first(tuning(), Disk::memory()).await;
     let node = &rig.nodes[&NodeId(1)];
-    let (chain, key) = rig.authority.issue(&identity(NodeId(2), Role::Voter));
-    assert!(matches!(node.tls.prepare(&chain, &key), Err(TlsError::OtherIdentity { .. })));
-    let (chain, key) = Authority::new().issue(&identity(NodeId(1), Role::Voter));
-    assert!(matches!(node.tls.prepare(&chain, &key), Err(TlsError::Unusable(_))));
-    let (chain, _) = rig.authority.issue(&identity(NodeId(1), Role::Voter));
-    assert!(matches!(node.tls.prepare(&chain, &key), Err(TlsError::Unusable(_))), "another key");
+    let (chain, key) = rig.authority.issue(&identity(NodeId(2), NodeRole::Voter));
+    assert!(matches!(node.tls.prepare(&chain, &key), Err(PeerTlsError::OtherIdentity { .. })));
+    let (chain, key) = Authority::new().issue(&identity(NodeId(1), NodeRole::Voter));
+    assert!(matches!(node.tls.prepare(&chain, &key), Err(PeerTlsError::Unusable(_))));
+    let (chain, _) = rig.authority.issue(&identity(NodeId(1), NodeRole::Voter));
+    assert!(matches!(node.tls.prepare(&chain, &key), Err(PeerTlsError::Unusable(_))), "another key");
     rig.stop().await;
 }

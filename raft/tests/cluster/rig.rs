@@ -5,19 +5,21 @@ use crate::wires::Wires;
 use async_trait::async_trait;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{Clock, Consensus, ProposeError};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::{Action, AdmitNode, Command, CreateRealm, NewNode};
-use passquorum_domain::state::instance::{KeyWrap, Role};
+use passquorum_domain::state::instance::{KeyWrap, NodeRole};
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
-use passquorum_domain::state::outcome::{Effect, Outcome};
+use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome};
 use passquorum_domain::state::token::JoinToken;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{JoinTokenId, KeyedHash, NodeId, RealmId, RequestId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_raft::net::{BoxStream, Listener, Net, TcpNet};
-use passquorum_raft::{Cluster, ClusterSettings, PeerIdentity, PeerTls, StartError, Store, Tuning};
+use passquorum_raft::net::{BoxStream, Net, NetListener, TcpNet};
+use passquorum_raft::{
+    Cluster, ClusterSettings, ClusterStartError, MemberStore, PeerIdentity, PeerTls, RaftTuning,
+};
 use passquorum_storage::MemoryDisk;
 use rcgen::{
     BasicConstraints, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa, Issuer, KeyPair,
@@ -68,13 +70,13 @@ impl Authority {
         (certificate.pem(), key.serialize_pem())
     }
 
-    pub(crate) fn tls(&self, node: NodeId, role: Role) -> Arc<PeerTls> {
+    pub(crate) fn tls(&self, node: NodeId, role: NodeRole) -> Arc<PeerTls> {
         let (chain, key) = self.issue(&identity(node, role));
         Arc::new(PeerTls::new(&chain, &key, &self.pem, realm(), EPOCH).unwrap())
     }
 }
 
-pub(crate) fn identity(node: NodeId, role: Role) -> PeerIdentity {
+pub(crate) fn identity(node: NodeId, role: NodeRole) -> PeerIdentity {
     PeerIdentity { realm: realm(), epoch: EPOCH, node, role }
 }
 
@@ -82,14 +84,14 @@ pub(crate) fn identity(node: NodeId, role: Role) -> PeerIdentity {
 struct Bound {
     socket: Mutex<Option<TcpListener>>,
     node: NodeId,
-    role: Role,
+    role: NodeRole,
     wires: Option<Wires>,
 }
 
 #[async_trait]
 impl Net for Bound {
     async fn dial(&self, address: &str) -> io::Result<BoxStream> {
-        if self.role == Role::DmzLearner {
+        if self.role == NodeRole::DmzLearner {
             return Err(io::ErrorKind::PermissionDenied.into());
         }
         match &self.wires {
@@ -98,7 +100,7 @@ impl Net for Bound {
         }
     }
 
-    async fn listen(&self, _address: &str) -> io::Result<Box<dyn Listener>> {
+    async fn listen(&self, _address: &str) -> io::Result<Box<dyn NetListener>> {
         let bound = self.socket.lock().unwrap().take().ok_or(io::ErrorKind::AddrInUse)?;
         match &self.wires {
             Some(wires) => wires.listen(bound),
@@ -144,13 +146,13 @@ impl Disk {
         Self::Memory(MemoryDisk::default())
     }
 
-    async fn open(&self) -> Store {
+    async fn open(&self) -> MemberStore {
         match self {
-            Self::Memory(disk) => Store::memory(disk).unwrap(),
+            Self::Memory(disk) => MemberStore::memory(disk).unwrap(),
             // The previous member may still hold the directory's lock.
             Self::Directory(path) => {
                 eventually("the directory is free", || {
-                    Store::open(path, passquorum_storage::EngineKind::Journal).ok()
+                    MemberStore::open(path, passquorum_storage::EngineKind::Journal).ok()
                 })
                 .await
             }
@@ -160,7 +162,7 @@ impl Disk {
 
 pub(crate) struct Node {
     pub(crate) id: NodeId,
-    pub(crate) role: Role,
+    pub(crate) role: NodeRole,
     pub(crate) address: String,
     pub(crate) disk: Disk,
     pub(crate) cluster: Arc<Cluster>,
@@ -171,33 +173,33 @@ pub(crate) struct Node {
 /// A realm's members.
 pub(crate) struct Rig {
     pub(crate) authority: Authority,
-    pub(crate) tuning: Tuning,
+    pub(crate) tuning: RaftTuning,
     pub(crate) nodes: BTreeMap<NodeId, Node>,
     /// If set, the members dial over this network instead of loopback.
     pub(crate) wires: Option<Wires>,
 }
 
-pub(crate) fn tuning() -> Tuning {
-    Tuning {
+pub(crate) fn tuning() -> RaftTuning {
+    RaftTuning {
         heartbeat: Duration::from_millis(60),
         election_min: Duration::from_millis(300),
         election_max: Duration::from_millis(600),
-        ..Tuning::default()
+        ..RaftTuning::default()
     }
 }
 
 impl Rig {
     /// Starts one member, which creates the realm.
-    pub(crate) async fn first(tuning: Tuning, disk: Disk) -> Self {
+    pub(crate) async fn first(tuning: RaftTuning, disk: Disk) -> Self {
         Self::found(tuning, disk, None).await
     }
 
-    async fn found(tuning: Tuning, disk: Disk, wires: Option<Wires>) -> Self {
+    async fn found(tuning: RaftTuning, disk: Disk, wires: Option<Wires>) -> Self {
         let mut rig = Self { authority: Authority::new(), tuning, nodes: BTreeMap::new(), wires };
         let id = NodeId(1);
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap().to_string();
-        rig.start(id, Role::Voter, listener, disk).await;
+        rig.start(id, NodeRole::Voter, listener, disk).await;
         let cluster = rig.node(1);
         cluster.initialize(&address).await.unwrap();
         let create = Action::CreateRealm(Box::new(CreateRealm {
@@ -208,7 +210,7 @@ impl Rig {
             wrap: wrap(),
             config: RealmConfig::empty(),
         }));
-        assert_eq!(commit(&cluster, command(create)).await, Ok(Effect::Admitted(id)));
+        assert_eq!(commit(&cluster, command(create)).await, Ok(CommandEffect::Admitted(id)));
         rig
     }
 
@@ -218,7 +220,7 @@ impl Rig {
     }
 
     /// Three voters with disks in memory and this tuning.
-    pub(crate) async fn voters(tuning: Tuning) -> Self {
+    pub(crate) async fn voters(tuning: RaftTuning) -> Self {
         Self::first(tuning, Disk::memory()).await.with_two_more().await
     }
 
@@ -229,14 +231,14 @@ impl Rig {
 
     async fn with_two_more(mut self) -> Self {
         for _ in 0..2 {
-            let id = self.join(Role::Voter, Disk::memory()).await;
+            let id = self.join(NodeRole::Voter, Disk::memory()).await;
             self.wait_for_voter(id).await;
         }
         self
     }
 
     /// Admits a node, starts it and has the leader add it as a learner.
-    pub(crate) async fn join(&mut self, role: Role, disk: Disk) -> NodeId {
+    pub(crate) async fn join(&mut self, role: NodeRole, disk: Disk) -> NodeId {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap().to_string();
         let id = self.admit(role, &address).await;
@@ -249,22 +251,22 @@ impl Rig {
     pub(crate) async fn join_in_place_of(&mut self, replaces: NodeId) -> NodeId {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap().to_string();
-        let token = token(Role::Voter);
+        let token = token(NodeRole::Voter);
         let id =
             self.admit_with(&address, &token, Action::CreateReplacement { token: token.clone(), replaces });
         let id = id.await;
-        self.start(id, Role::Voter, listener, Disk::memory()).await;
+        self.start(id, NodeRole::Voter, listener, Disk::memory()).await;
         id
     }
 
-    pub(crate) async fn admit(&self, role: Role, address: &str) -> NodeId {
+    pub(crate) async fn admit(&self, role: NodeRole, address: &str) -> NodeId {
         let token = token(role);
         self.admit_with(address, &token, Action::CreateJoinToken(token.clone())).await
     }
 
     async fn admit_with(&self, address: &str, token: &JoinToken, create: Action) -> NodeId {
         let cluster = self.any();
-        assert_eq!(commit(&cluster, command(create)).await, Ok(Effect::Done));
+        assert_eq!(commit(&cluster, command(create)).await, Ok(CommandEffect::Done));
         let admit = AdmitNode {
             token: token.id,
             secret: token.secret,
@@ -272,29 +274,29 @@ impl Rig {
             wrap: token.role.holds_keys().then(wrap),
         };
         match commit(&cluster, command(Action::AdmitNode(Box::new(admit)))).await {
-            Ok(Effect::Admitted(id)) => id,
+            Ok(CommandEffect::Admitted(id)) => id,
             other => panic!("not admitted: {other:?}"),
         }
     }
 
-    pub(crate) async fn start(&mut self, id: NodeId, role: Role, listener: TcpListener, disk: Disk) {
+    pub(crate) async fn start(&mut self, id: NodeId, role: NodeRole, listener: TcpListener, disk: Disk) {
         self.try_start(id, role, listener, disk).await.unwrap();
     }
 
     async fn try_start(
         &mut self,
         id: NodeId,
-        role: Role,
+        role: NodeRole,
         listener: TcpListener,
         disk: Disk,
-    ) -> Result<(), StartError> {
+    ) -> Result<(), ClusterStartError> {
         let address = listener.local_addr().unwrap().to_string();
         let settings = ClusterSettings {
             node: id,
             listen: address.clone(),
             address: address.parse().unwrap(),
             tuning: self.tuning.clone(),
-            elections: role == Role::Voter,
+            elections: role == NodeRole::Voter,
         };
         let socket = Mutex::new(Some(listener));
         let net = Arc::new(Bound { socket, node: id, role, wires: self.wires.clone() });
@@ -322,7 +324,7 @@ impl Rig {
     }
 
     /// As [`Self::restart`], for a member that may be refused.
-    pub(crate) async fn try_restart(&mut self, node: Node) -> Result<(), StartError> {
+    pub(crate) async fn try_restart(&mut self, node: Node) -> Result<(), ClusterStartError> {
         let Node { id, role, address, disk, cluster, .. } = node;
         drop(cluster);
         let listener = loop {
@@ -374,7 +376,7 @@ impl Rig {
                 let votes = status.members.iter().any(|member| {
                     member.id == id && member.role == passquorum_domain::ports::MemberRole::Voter
                 });
-                let promoted = AuditEvent::NodeRoleChanged(id, Role::Voter);
+                let promoted = AuditEvent::NodeRoleChanged(id, NodeRole::Voter);
                 votes && node.cluster.local().audit().any(|record| record.event == promoted)
             });
             all.then_some(())
@@ -389,7 +391,7 @@ impl Rig {
     }
 }
 
-fn token(role: Role) -> JoinToken {
+fn token(role: NodeRole) -> JoinToken {
     JoinToken {
         id: JoinTokenId(Uuid::new_v4()),
         secret: KeyedHash([7; 32]),
@@ -438,12 +440,12 @@ pub(crate) fn record() -> Command {
     command(Action::Record { event: AuditEvent::NotServed(Site::SelfService), subject: None })
 }
 
-pub(crate) fn label(state: &State, name: &str) -> Option<String> {
+pub(crate) fn label(state: &RealmState, name: &str) -> Option<String> {
     state.label(&key(name)).map(|label| String::from_utf8(label.value.as_bytes().to_vec()).unwrap())
 }
 
 /// Repeats a proposal under the same request id until it is committed, even across elections.
-pub(crate) async fn commit(cluster: &Cluster, command: Command) -> Outcome {
+pub(crate) async fn commit(cluster: &Cluster, command: Command) -> CommandOutcome {
     let deadline = tokio::time::Instant::now() + LIMIT;
     loop {
         match cluster.propose(command.clone()).await {

@@ -1,7 +1,7 @@
 //! A peer that sends and receives raw frames, as client or server, with any certificate.
 
 use crate::rig::{Authority, identity};
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use rustls::server::WebPkiClientVerifier;
 use rustls::{ClientConfig, RootCertStore, ServerConfig};
@@ -93,7 +93,7 @@ pub(crate) struct Taken {
 }
 
 impl Taken {
-    pub(crate) fn over(listener: TcpListener, authority: &Authority, node: NodeId, role: Role) -> Self {
+    pub(crate) fn over(listener: TcpListener, authority: &Authority, node: NodeId, role: NodeRole) -> Self {
         let (chain, key) = certified(&authority.issue(&identity(node, role)));
         let provider = Arc::new(rustls::crypto::ring::default_provider());
         let peers = WebPkiClientVerifier::builder_with_provider(roots(authority), Arc::clone(&provider));

@@ -1,13 +1,13 @@
 //! A leader replicates entries before its own disk has them. Nothing may depend on such entries.
 
 use crate::rig::{Disk, LIMIT, Rig, commit, eventually, label, put, tuning};
-use passquorum_domain::ports::{Consensus, Consistency, Membership, MembershipError};
+use passquorum_domain::ports::{Consensus, Consistency, MembershipAdmin, MembershipError};
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::Tuning;
+use passquorum_raft::RaftTuning;
 use passquorum_storage::MemoryDisk;
-use passquorum_storage::engine::Crash;
+use passquorum_storage::engine::CrashMode;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::task::JoinHandle;
@@ -28,9 +28,9 @@ async fn what_the_leaders_disk_does_not_have_is_neither_answered_nor_seen_nor_le
     // The timeouts are so long that no election starts before this test has made its checks.
     let election_min = Duration::from_secs(3);
     let election_max = Duration::from_secs(6);
-    let tuning = Tuning { election_min, election_max, patience: election_max * 3, ..tuning() };
+    let tuning = RaftTuning { election_min, election_max, patience: election_max * 3, ..tuning() };
     let mut rig = Rig::voters(tuning).await;
-    assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
     let leader = rig.leader().await;
     let disk = memory(&rig.nodes[&leader].disk);
     let term = rig.node(leader.0).leadership().borrow().term;
@@ -62,10 +62,10 @@ async fn what_the_leaders_disk_does_not_have_is_neither_answered_nor_seen_nor_le
 
     let crashed = rig.crash(leader).await;
     let disk = memory(&crashed.disk);
-    disk.crash(Crash::LoseUnsynced);
+    disk.crash(CrashMode::LoseUnsynced);
     disk.raft.set_latency(Duration::ZERO);
     rig.restart(crashed).await;
-    assert!(matches!(commit(&rig.any(), put("after", "3")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "3")).await, Ok(CommandEffect::Label(_))));
     let now = *rig.any().leadership().borrow();
     assert!(now.term > term, "nobody leads on in the term of the lost entries");
     let states = eventually("all have the same state", || {
@@ -85,7 +85,7 @@ async fn followers_learn_of_a_commit_as_soon_as_the_leaders_disk_has_it() {
     memory(&rig.nodes[&leader].disk).raft.set_latency(Duration::from_millis(20));
     for n in 0..20 {
         let name = format!("label-{n}");
-        assert!(matches!(commit(&rig.node(leader.0), put(&name, "x")).await, Ok(Effect::Label(_))));
+        assert!(matches!(commit(&rig.node(leader.0), put(&name, "x")).await, Ok(CommandEffect::Label(_))));
         for node in rig.nodes.values() {
             let state = node.cluster.read(Consistency::Linearizable).await.unwrap();
             assert!(label(&state, &name).is_some());
@@ -98,7 +98,7 @@ async fn followers_learn_of_a_commit_as_soon_as_the_leaders_disk_has_it() {
 #[tokio::test(start_paused = true)]
 async fn a_leader_whose_followers_have_slow_disks_keeps_its_term_and_acknowledges_each_write() {
     // This latency is longer than half of the possible election timeouts.
-    let Tuning { election_min, election_max, .. } = tuning();
+    let RaftTuning { election_min, election_max, .. } = tuning();
     let slow = (election_min + election_max) / 2;
     let rig = Rig::wired().await;
     let leader = rig.leader().await;
@@ -108,7 +108,7 @@ async fn a_leader_whose_followers_have_slow_disks_keeps_its_term_and_acknowledge
     }
     for n in 0..10 {
         let written = rig.node(leader.0).propose(put(&format!("label-{n}"), "x")).await;
-        assert!(matches!(written, Ok(Ok(Effect::Label(_)))), "{n}: {written:?}");
+        assert!(matches!(written, Ok(Ok(CommandEffect::Label(_)))), "{n}: {written:?}");
     }
     for node in rig.nodes.values() {
         assert_eq!(*node.cluster.leadership().borrow(), before, "at {}", node.id);
@@ -131,7 +131,7 @@ async fn one_election_is_enough_though_every_disk_is_slow() {
     let leader = rig.leader().await;
     let elected = *rig.node(leader.0).leadership().borrow();
     assert_eq!(elected.term, term + 1);
-    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "1")).await, Ok(CommandEffect::Label(_))));
     for node in rig.nodes.values() {
         assert_eq!(*node.cluster.leadership().borrow(), elected, "at {}", node.id);
     }
@@ -157,7 +157,7 @@ async fn a_voter_whose_vote_always_comes_too_late_is_elected_itself() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_member_alone_elects_itself_again_after_it_lost_its_tail() {
     let mut rig = Rig::first(tuning(), Disk::memory()).await;
-    assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("before", "1")).await, Ok(CommandEffect::Label(_))));
     let alone = rig.leader().await;
     let disk = memory(&rig.nodes[&alone].disk);
     disk.raft.set_latency(STUCK);
@@ -166,10 +166,10 @@ async fn a_member_alone_elects_itself_again_after_it_lost_its_tail() {
     drop(proposer);
     let crashed = rig.crash(alone).await;
     let disk = memory(&crashed.disk);
-    disk.crash(Crash::LoseUnsynced);
+    disk.crash(CrashMode::LoseUnsynced);
     disk.raft.set_latency(Duration::ZERO);
     rig.restart(crashed).await;
-    assert!(matches!(commit(&rig.any(), put("after", "3")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.any(), put("after", "3")).await, Ok(CommandEffect::Label(_))));
     let state = rig.any().read(Consistency::Linearizable).await.unwrap();
     assert_eq!(label(&state, "before").as_deref(), Some("1"));
     assert_eq!(label(&state, "lost"), None);
@@ -194,7 +194,7 @@ async fn a_leader_whose_disk_has_stopped_is_replaced() {
             timeout(Duration::from_millis(20), reader.read(Consistency::Linearizable)).await.ok();
         }
     });
-    assert!(matches!(commit(&elsewhere, put("goes-on", "2")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&elsewhere, put("goes-on", "2")).await, Ok(CommandEffect::Label(_))));
     assert_ne!(elsewhere.leadership().borrow().leader, Some(leader));
     reads.abort();
     proposed.abort();
@@ -218,7 +218,7 @@ async fn a_leader_whose_disk_has_stopped_is_replaced_though_it_refused_a_transfe
     sleep(tuning().election_max * 4 / 3).await;
     let refused = rig.node(leader.0).transfer_leader(Some(unfit), Actor::Realm).await;
     assert!(matches!(refused, Err(MembershipError::Refused(_))), "{refused:?}");
-    assert!(matches!(commit(&rig.node(other.0), put("goes-on", "2")).await, Ok(Effect::Label(_))));
+    assert!(matches!(commit(&rig.node(other.0), put("goes-on", "2")).await, Ok(CommandEffect::Label(_))));
     assert_eq!(rig.node(other.0).leadership().borrow().leader, Some(other));
     proposed.abort();
     rig.stop().await;

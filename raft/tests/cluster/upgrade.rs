@@ -6,19 +6,20 @@ use openraft::storage::{RaftLogStorage as _, RaftLogStorageExt as _};
 use openraft::{CommittedLeaderId, Entry, EntryPayload, LogId, Membership as RaftMembership, Vote};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{
-    Consensus, Consistency, Membership, MembershipError, ProposeError, Removal, Support, Upgrades,
+    Consensus, Consistency, LevelSupport, MembershipAdmin, MembershipError, ProposeError, RemovalMode,
+    UpgradeAdmin,
 };
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::{Action, Command, CreateRealm};
-use passquorum_domain::state::instance::{KeyWrap, Role};
-use passquorum_domain::state::outcome::Effect;
-use passquorum_domain::state::{Cell, CellKey, State};
+use passquorum_domain::state::instance::{KeyWrap, NodeRole};
+use passquorum_domain::state::outcome::CommandEffect;
+use passquorum_domain::state::{CellKey, RealmState, StateCell};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::sealed::Sealed;
-use passquorum_raft::types::{Batch, NodeInfo, TypeConfig};
-use passquorum_raft::{Phase, Reached, Store, coded};
+use passquorum_raft::types::{CommandBatch, NodeInfo, TypeConfig};
+use passquorum_raft::{LogEnd, MemberPhase, MemberStore, coded};
 use passquorum_storage::{MemoryDisk, StoreError};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,8 +34,8 @@ fn too_low() -> ProposeError {
 #[tokio::test(flavor = "multi_thread")]
 async fn what_needs_the_next_level_is_refused_on_every_node_until_the_level_was_raised() {
     let mut rig = Rig::three().await;
-    let site = rig.join(Role::SiteLearner, Disk::memory()).await;
-    let dmz = rig.join(Role::DmzLearner, Disk::memory()).await;
+    let site = rig.join(NodeRole::SiteLearner, Disk::memory()).await;
+    let dmz = rig.join(NodeRole::DmzLearner, Disk::memory()).await;
     let leader = rig.leader().await;
     let follower = rig.follower().await;
     for node in [leader, follower, site] {
@@ -57,7 +58,11 @@ async fn what_needs_the_next_level_is_refused_on_every_node_until_the_level_was_
         assert_eq!(raised, Ok(FeatureLevel::CURRENT));
     }
     for node in [leader, follower, site] {
-        assert_eq!(rig.node(node.0).propose(of_the_next_level()).await, Ok(Ok(Effect::Done)), "node {node}");
+        assert_eq!(
+            rig.node(node.0).propose(of_the_next_level()).await,
+            Ok(Ok(CommandEffect::Done)),
+            "node {node}"
+        );
     }
     let state = rig.node(leader.0).read(Consistency::Linearizable).await.unwrap();
     let raised: Vec<(&AuditEvent, &Actor)> = state
@@ -79,15 +84,15 @@ async fn what_needs_the_next_level_is_refused_on_every_node_until_the_level_was_
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_that_is_not_there_is_named_and_does_no_harm_once_it_was_removed() {
     let rig = Rig::three().await;
-    let silent = rig.admit(Role::SiteLearner, "127.0.0.1:1").await;
+    let silent = rig.admit(NodeRole::SiteLearner, "127.0.0.1:1").await;
     let node = rig.node(rig.follower().await.0);
     let status = node.upgrade_status().await.unwrap();
     let supports = |id| status.nodes.iter().find(|node| node.node == id).unwrap().supports.clone();
-    assert_eq!(supports(silent), Support::Silent);
+    assert_eq!(supports(silent), LevelSupport::Silent);
     let refused = node.finalise_upgrade(Actor::Realm).await.unwrap_err();
     let MembershipError::NotReady(text) = &refused else { panic!("{refused:?}") };
     assert!(text.contains(&format!("node {silent} ")), "{text}");
-    node.remove(silent, Removal::Careful, Actor::Realm).await.unwrap();
+    node.remove(silent, RemovalMode::Safe, Actor::Realm).await.unwrap();
     assert_eq!(node.finalise_upgrade(Actor::Realm).await, Ok(FeatureLevel::CURRENT));
     rig.stop().await;
 }
@@ -98,13 +103,17 @@ fn too_high() -> FeatureLevel {
 
 #[tokio::test]
 async fn a_program_that_is_too_old_for_the_disk_does_not_start_on_it() {
-    assert_eq!(passquorum_storage::format::NEWEST, FeatureLevel::CURRENT.number(), "FORMAT says the level");
+    assert_eq!(
+        passquorum_storage::format::MAX_VERSION,
+        FeatureLevel::CURRENT.number(),
+        "FORMAT says the level"
+    );
     let folder = tempfile::tempdir().unwrap();
-    let mut state = State::default();
-    state.restore_cell(CellKey::Level, Cell::Level(too_high())).unwrap();
-    let reached = Reached { term: 1, index: 1 };
+    let mut state = RealmState::default();
+    state.restore_cell(CellKey::Level, StateCell::Level(too_high())).unwrap();
+    let reached = LogEnd { term: 1, index: 1 };
     passquorum_raft::found(folder.path(), state, NodeId(1), "host:1", reached).await.unwrap();
-    let refused = Store::open(folder.path(), passquorum_storage::EngineKind::Journal).err().unwrap();
+    let refused = MemberStore::open(folder.path(), passquorum_storage::EngineKind::Journal).err().unwrap();
     assert!(matches!(refused, StoreError::FormatTooNew { .. }), "{refused}");
     assert!(coded(&refused).starts_with("PQ-PROGRAM-TOO-OLD"), "{refused}");
 }
@@ -116,7 +125,7 @@ fn entry(index: u64, payload: EntryPayload<TypeConfig>) -> Entry<TypeConfig> {
 /// The disk of a single-node realm whose log raises the feature level beyond what this program supports.
 async fn a_log_that_rises_too_high(address: &str) -> MemoryDisk {
     let disk = MemoryDisk::default();
-    let Store { mut log, .. } = Store::memory(&disk).unwrap();
+    let MemberStore { mut log, .. } = MemberStore::memory(&disk).unwrap();
     let raise =
         |from: FeatureLevel| command(Action::RaiseLevel { from, to: from.next(), asked: vec![NodeId(1)] });
     let create = command(Action::CreateRealm(Box::new(CreateRealm {
@@ -131,8 +140,10 @@ async fn a_log_that_rises_too_high(address: &str) -> MemoryDisk {
     let membership = RaftMembership::new(vec![BTreeSet::from([1])], BTreeMap::from([member]));
     let steps = (1..=FeatureLevel::CURRENT.number()).map(|from| raise(FeatureLevel::from(from)));
     let commands = std::iter::once(create).chain(steps).collect();
-    let entries =
-        vec![entry(0, EntryPayload::Membership(membership)), entry(1, EntryPayload::Normal(Batch(commands)))];
+    let entries = vec![
+        entry(0, EntryPayload::Membership(membership)),
+        entry(1, EntryPayload::Normal(CommandBatch(commands))),
+    ];
     log.blocking_append(entries).await.unwrap();
     log.save_vote(&Vote::new_committed(1, 1)).await.unwrap();
     disk
@@ -145,7 +156,7 @@ async fn a_member_whose_realm_rises_above_its_program_leaves_and_does_not_come_b
     node.disk = Disk::Memory(a_log_that_rises_too_high(&node.address).await);
     rig.restart(node).await;
     let phase = rig.node(1).phase();
-    eventually("it leaves", || (*phase.borrow() == Phase::ProgramTooOld).then_some(())).await;
+    eventually("it leaves", || (*phase.borrow() == MemberPhase::ProgramTooOld).then_some(())).await;
     assert_eq!(rig.node(1).local().level(), too_high());
     rig.stop().await;
 }

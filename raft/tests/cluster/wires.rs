@@ -3,7 +3,7 @@
 
 use async_trait::async_trait;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::net::{BoxStream, Listener};
+use passquorum_raft::net::{BoxStream, NetListener};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
@@ -48,7 +48,7 @@ impl Wires {
     }
 
     /// Listens at the address of a socket. Keeps the socket open to reserve the address.
-    pub(crate) fn listen(&self, socket: TcpListener) -> io::Result<Box<dyn Listener>> {
+    pub(crate) fn listen(&self, socket: TcpListener) -> io::Result<Box<dyn NetListener>> {
         let (listener, streams) = unbounded_channel();
         self.0.lock().unwrap().listeners.insert(socket.local_addr()?.to_string(), listener);
         Ok(Box::new(End { socket, streams }))
@@ -61,7 +61,7 @@ struct End {
 }
 
 #[async_trait]
-impl Listener for End {
+impl NetListener for End {
     async fn accept(&mut self) -> io::Result<(BoxStream, IpAddr)> {
         let stream = self.streams.recv().await.ok_or(io::ErrorKind::ConnectionAborted)?;
         Ok((Box::new(stream), Ipv4Addr::LOCALHOST.into()))

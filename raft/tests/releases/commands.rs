@@ -9,13 +9,13 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask, Site};
 use passquorum_domain::state::command::{Action, AdmitNode, Command, CreateRealm, NewNode, NewWraps};
 use passquorum_domain::state::drill::DrillName;
-use passquorum_domain::state::instance::{KeyWrap, Role};
+use passquorum_domain::state::instance::{KeyWrap, NodeRole};
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::state::token::{ApiScope, ApiToken, JoinToken};
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::document::Document;
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::ids::{
     ApiTokenId, AttemptId, ConnectionId, JoinTokenId, KeyedHash, NodeId, PolicyId, RealmId, RequestId,
     Revision, TicketId,
@@ -49,7 +49,7 @@ pub(crate) fn sealed(generation: u32) -> Sealed {
     Sealed(Blob::from([&Sealed::header(generation)[..], b"sealed"].concat()))
 }
 
-fn token(number: u128, role: Role) -> JoinToken {
+fn token(number: u128, role: NodeRole) -> JoinToken {
     let id = JoinTokenId(Uuid::from_u128(number));
     JoinToken { id, secret: SECRET, role, expires_at: Timestamp(START + 100_000), used_by: None }
 }
@@ -73,9 +73,9 @@ fn events() -> Vec<AuditEvent> {
     let api = ApiTokenId(Uuid::from_u128(50));
     let mut events = vec![
         AuditEvent::RealmCreated,
-        AuditEvent::JoinTokenCreated(JoinTokenId(Uuid::from_u128(1)), Role::Voter),
-        AuditEvent::NodeAdmitted(NodeId(2), Role::SiteLearner),
-        AuditEvent::NodeRoleChanged(NodeId(2), Role::DmzLearner),
+        AuditEvent::JoinTokenCreated(JoinTokenId(Uuid::from_u128(1)), NodeRole::Voter),
+        AuditEvent::NodeAdmitted(NodeId(2), NodeRole::SiteLearner),
+        AuditEvent::NodeRoleChanged(NodeId(2), NodeRole::DmzLearner),
         AuditEvent::NodeRemoved(NodeId(2)),
         AuditEvent::ApiTokenCreated(api),
         AuditEvent::ApiTokenRevoked(api),
@@ -177,15 +177,15 @@ fn actions() -> Vec<Action> {
         asked: vec![NodeId(1)],
     }));
     actions.extend([
-        Action::CreateJoinToken(token(1, Role::Voter)),
-        Action::CreateJoinToken(token(2, Role::SiteLearner)),
-        Action::CreateJoinToken(token(3, Role::DmzLearner)),
+        Action::CreateJoinToken(token(1, NodeRole::Voter)),
+        Action::CreateJoinToken(token(2, NodeRole::SiteLearner)),
+        Action::CreateJoinToken(token(3, NodeRole::DmzLearner)),
         admit(1, "two", Some(wrap(1))),
         admit(2, "three", Some(wrap(1))),
         admit(3, "four", None),
         admit(3, "five", None),
-        Action::SetNodeRole(NodeId(2), Role::Voter),
-        Action::CreateReplacement { token: token(8, Role::SiteLearner), replaces: NodeId(3) },
+        Action::SetNodeRole(NodeId(2), NodeRole::Voter),
+        Action::CreateReplacement { token: token(8, NodeRole::SiteLearner), replaces: NodeId(3) },
         Action::MoveNode(NodeId(2), "host:7400".parse().unwrap()),
         Action::SetSiteUrl {
             node: NodeId(2),
@@ -272,8 +272,8 @@ fn more() -> Vec<Action> {
     ]);
     let id = ApiTokenId(Uuid::from_u128(52));
     let mut actions = vec![
-        Action::EditConfig { base: Revision(1), change: Document(change.clone()) },
-        Action::EditConfig { base: Revision(0), change: Document(change) },
+        Action::EditConfig { base: Revision(1), change: JsonDocument(change.clone()) },
+        Action::EditConfig { base: Revision(0), change: JsonDocument(change) },
         Action::CreateApiToken(ApiToken { id, secret: SECRET, name: "all".into(), scopes, expires_at: None }),
         Action::SetSiteUrl {
             node: NodeId(1),

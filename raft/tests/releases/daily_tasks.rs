@@ -6,10 +6,11 @@ use passquorum_domain::policy::workflow::NotificationEvent;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{
-    DailyTask, PolicyStatistics, Round, TaskAdvance, TaskCount, TaskMail, TaskPlan, TaskStep, UserStatistics,
+    DailyTask, InvitationRound, PolicyStatistics, TaskAdvance, TaskCount, TaskEmail, TaskPlan, TaskStep,
+    UserStatistics,
 };
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
-use passquorum_domain::types::document::Document;
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash, NodeId, PolicyId, TicketId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde_json::{Value, json};
@@ -105,19 +106,24 @@ fn edits() -> Vec<Action> {
 /// A run of each task. One has mails, is held and ends; one counts; one is left unfinished.
 fn tasks() -> Vec<Action> {
     let registration = DailyTask::Registration(CONNECTION);
-    let plan = |number, rounds: &[(PolicyId, Round)]| {
+    let plan = |number, rounds: &[(PolicyId, InvitationRound)]| {
         let after = Timestamp(START - 1_000);
         let until = Timestamp(START);
         let after = if number == 1 { Timestamp(0) } else { after };
-        TaskStep::Begin(Document(TaskPlan { number, after, until, rounds: rounds.iter().copied().collect() }))
+        TaskStep::Begin(JsonDocument(TaskPlan {
+            number,
+            after,
+            until,
+            rounds: rounds.iter().copied().collect(),
+        }))
     };
-    let round = Round {
+    let round = InvitationRound {
         since: Timestamp(START),
         requirements: "0707070707070707".parse().unwrap(),
         changed: Timestamp(START),
     };
     let counted = TaskCount { people: 2, without_address: 1, failed: 1 };
-    let mail = |number| TaskMail {
+    let mail = |number| TaskEmail {
         subject: KeyedHash([number; 32]),
         content: sealed(2),
         not_after: Timestamp(START + 600_000),
@@ -141,7 +147,7 @@ fn tasks() -> Vec<Action> {
         ..UserStatistics::default()
     };
     let steps = [
-        (registration, TaskStep::Ask),
+        (registration, TaskStep::Request),
         (registration, plan(1, &[(POLICY, round)])),
         (registration, plan(1, &[])),
         (registration, TaskStep::Advance(Box::new(advance.clone()))),
@@ -149,10 +155,13 @@ fn tasks() -> Vec<Action> {
         (registration, TaskStep::Hold { run: 1, code: "PQ-DIRECTORY-UNAVAILABLE".into() }),
         (registration, TaskStep::End { run: 1, counted, statistics: None }),
         (DailyTask::Statistics, plan(1, &[])),
-        (DailyTask::Statistics, TaskStep::End { run: 1, counted, statistics: Some(Document(statistics)) }),
+        (
+            DailyTask::Statistics,
+            TaskStep::End { run: 1, counted, statistics: Some(JsonDocument(statistics)) },
+        ),
         (DailyTask::PasswordExpiry(CONNECTION), plan(1, &[])),
-        (DailyTask::PasswordExpiry(ConnectionId(Uuid::nil())), TaskStep::Ask),
-        (DailyTask::Statistics, TaskStep::Ask),
+        (DailyTask::PasswordExpiry(ConnectionId(Uuid::nil())), TaskStep::Request),
+        (DailyTask::Statistics, TaskStep::Request),
     ];
     steps.map(|(task, step)| Action::DailyTask { task, step }).to_vec()
 }

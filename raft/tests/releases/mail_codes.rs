@@ -2,12 +2,12 @@
 
 use super::commands::{SECRET, START, sealed};
 use super::mails::{edit, id};
+use passquorum_domain::authentication::email_code::{NewEmailCode, SealedEmail};
 use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::authentication::mail_code::{NewMailCode, SealedMail};
 use passquorum_domain::policy::workflow::NotificationEvent;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::types::ids::{AttemptId, KeyedHash, MailId, PolicyId};
+use passquorum_domain::types::ids::{AttemptId, EmailId, KeyedHash, PolicyId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -58,8 +58,9 @@ fn edits() -> impl Iterator<Item = Action> {
 pub(crate) fn actions() -> Vec<Action> {
     let subject = KeyedHash([4; 32]);
     let code = |secret, mail: Option<u128>| {
-        let mail = mail.map(|number| SealedMail { id: MailId(Uuid::from_u128(number)), content: sealed(2) });
-        Action::SendMailCode(Box::new(NewMailCode { subject, secret, life: Span::minutes(10), mail }))
+        let mail =
+            mail.map(|number| SealedEmail { id: EmailId(Uuid::from_u128(number)), content: sealed(2) });
+        Action::SendMailCode(Box::new(NewEmailCode { subject, secret, life: Span::minutes(10), mail }))
     };
     let attempt = AttemptId(Uuid::from_u128(10));
     let mut actions = vec![

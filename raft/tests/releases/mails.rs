@@ -3,13 +3,13 @@
 
 use super::commands::{SECRET, START, put, sealed};
 use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::mail::{MailClaim, MailResult};
+use passquorum_domain::email::{EmailClaim, EmailResult};
 use passquorum_domain::state::audit::{AuditEvent, ProfileTask};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::label::LabelCondition;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
-use passquorum_domain::types::document::Document;
-use passquorum_domain::types::ids::{AttemptId, KeyedHash, MailId, NodeId, Revision, TicketId};
+use passquorum_domain::types::document::JsonDocument;
+use passquorum_domain::types::ids::{AttemptId, EmailId, KeyedHash, NodeId, Revision, TicketId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -19,7 +19,7 @@ pub(crate) fn id(number: u128) -> String {
 }
 
 pub(crate) fn edit(base: u64, change: Value) -> Action {
-    Action::EditConfig { base: Revision(base), change: Document(serde_json::from_value(change).unwrap()) }
+    Action::EditConfig { base: Revision(base), change: JsonDocument(serde_json::from_value(change).unwrap()) }
 }
 
 /// Workflows with activities that authenticate the user and activities that make a change.
@@ -86,15 +86,15 @@ fn edits() -> Vec<Action> {
 
 pub(crate) fn actions() -> Vec<Action> {
     let subject = KeyedHash([3; 32]);
-    let mail = |number| MailId(Uuid::from_u128(number));
-    let claim = |until| MailClaim { term: 1, until: Timestamp(START + until) };
+    let mail = |number| EmailId(Uuid::from_u128(number));
+    let claim = |until| EmailClaim { term: 1, until: Timestamp(START + until) };
     let queue = |number| Action::QueueMail {
         id: mail(number),
         subject: Some(subject),
         content: sealed(2),
         not_after: Timestamp(START + 600_000),
     };
-    let results = [MailResult::Sent, MailResult::Refused { code: 550 }, MailResult::Expired];
+    let results = [EmailResult::Sent, EmailResult::Refused { code: 550 }, EmailResult::Expired];
     let ticket = |number| TicketId(Uuid::from_u128(number));
     let attempt = AttemptId(Uuid::from_u128(9));
     let target = AttemptTarget::User(subject);
@@ -113,7 +113,7 @@ pub(crate) fn actions() -> Vec<Action> {
         Action::ClaimMail { id: mail(1), claim: claim(60_000) },
         Action::ClaimMail { id: mail(1), claim: claim(70_000) },
         Action::ClaimMail { id: mail(2), claim: claim(60_000) },
-        Action::CloseMail { id: mail(9), result: MailResult::Sent },
+        Action::CloseMail { id: mail(9), result: EmailResult::Sent },
         put("kept", LabelCondition::Always),
     ];
     actions.extend((1..).zip(results).map(|(number, result)| Action::CloseMail { id: mail(number), result }));

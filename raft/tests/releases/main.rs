@@ -21,11 +21,11 @@ use openraft::{
     SnapshotMeta,
 };
 use passquorum_domain::state::command::Command;
-use passquorum_domain::state::outcome::{Outcome, Rejection};
-use passquorum_raft::Store;
-use passquorum_raft::types::{Batch, NodeInfo, TypeConfig};
+use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
+use passquorum_raft::MemberStore;
+use passquorum_raft::types::{CommandBatch, NodeInfo, TypeConfig};
 use passquorum_storage::MemoryDisk;
-use passquorum_storage::engine::{Batch as Writes, Durability, Engine};
+use passquorum_storage::engine::{Durability, KvEngine, WriteBatch as Writes};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::PathBuf;
@@ -51,7 +51,7 @@ fn entries(commands: &[Command]) -> Vec<Entry<TypeConfig>> {
     let member = (1, NodeInfo { cluster_address: "host:1".into() });
     let membership = Membership::new(vec![BTreeSet::from([1])], BTreeMap::from([member]));
     let mut payloads = vec![EntryPayload::Membership(membership), EntryPayload::Blank];
-    payloads.extend(commands.chunks(5).map(|some| EntryPayload::Normal(Batch(some.to_vec()))));
+    payloads.extend(commands.chunks(5).map(|some| EntryPayload::Normal(CommandBatch(some.to_vec()))));
     (0..).zip(payloads).map(|(index, payload)| Entry { log_id: id(index), payload }).collect()
 }
 
@@ -59,13 +59,13 @@ struct Written {
     log: String,
     snapshot: String,
     meta: SnapshotMeta<u64, NodeInfo>,
-    outcomes: Vec<Outcome>,
+    outcomes: Vec<CommandOutcome>,
 }
 
 /// What this program writes for the commands.
 async fn written(commands: &[Command]) -> Written {
     let disk = MemoryDisk::default();
-    let Store { mut log, mut state } = Store::memory(&disk).unwrap();
+    let MemberStore { mut log, mut state } = MemberStore::memory(&disk).unwrap();
     log.blocking_append(entries(commands)).await.unwrap();
     let outcomes =
         state.apply(entries(commands)).await.unwrap().into_iter().flat_map(|answer| answer.0).collect();
@@ -81,7 +81,7 @@ async fn written(commands: &[Command]) -> Written {
 }
 
 /// Compares what this program writes with the files of a level, and returns the outcomes of the commands.
-async fn write_as_released(level: u32, commands: &[Command]) -> Vec<Outcome> {
+async fn write_as_released(level: u32, commands: &[Command]) -> Vec<CommandOutcome> {
     let Written { log, snapshot, outcomes, .. } = written(commands).await;
     for (name, text) in [("log", log), ("snapshot", snapshot)] {
         let path = golden(level, name);
@@ -102,14 +102,14 @@ async fn read_released(level: u32, commands: &[Command]) {
         writes.put(bytes(key), bytes(value));
     }
     disk.raft.write(writes, Durability::Synced).unwrap();
-    let Store { mut log, mut state } = Store::memory(&disk).unwrap();
+    let MemberStore { mut log, mut state } = MemberStore::memory(&disk).unwrap();
     let read = log.try_get_log_entries(..).await.unwrap();
     assert_eq!(read, entries(commands));
     state.apply(read).await.unwrap();
     let replayed = state.subscribe().borrow().machine.state();
     assert_eq!(replayed.level().number(), level);
 
-    let Store { mut state, .. } = Store::memory(&MemoryDisk::default()).unwrap();
+    let MemberStore { mut state, .. } = MemberStore::memory(&MemoryDisk::default()).unwrap();
     let mut body = state.begin_receiving_snapshot().await.unwrap();
     let snapshot = std::fs::read_to_string(golden(level, "snapshot")).unwrap();
     body.append(0, &bytes(snapshot.trim_end())).unwrap();

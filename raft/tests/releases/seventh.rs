@@ -38,7 +38,7 @@ fn realm() -> Vec<Step> {
     let config: Value = serde_json::from_str(CONFIG).unwrap();
     let nameless =
         json!({ "organisation": "", "session": 1, "source_limit": config.pointer("/general/source_limit") });
-    let join = json!({ "id": id(1), "secret": hash(9), "role": passquorum_domain::state::instance::Role::Voter,
+    let join = json!({ "id": id(1), "secret": hash(9), "role": passquorum_domain::state::instance::NodeRole::Voter,
         "expires_at": START + HOUR, "used_by": null });
     let api =
         json!({ "id": id(2), "secret": hash(9), "name": "api", "scopes": ["read"], "expires_at": null });

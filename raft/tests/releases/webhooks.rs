@@ -8,8 +8,8 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{DailyTask, TaskCount, TaskPlan, TaskStep};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::state::token::{ApiScope, ApiToken};
-use passquorum_domain::state::webhook::{WebhookFault, WebhookStep};
-use passquorum_domain::types::document::Document;
+use passquorum_domain::state::webhook::{WebhookError, WebhookStep};
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::ids::{
     ApiTokenId, AttemptId, ConnectionId, KeyedHash, NodeId, PolicyId, TicketId, WebhookId,
 };
@@ -67,7 +67,7 @@ fn edits() -> Vec<Action> {
 fn steps_of_webhooks() -> Vec<Action> {
     let steps = [
         WebhookStep::Delivered { to: 1_000 },
-        WebhookStep::Failed(WebhookFault::Answered(500)),
+        WebhookStep::Failed(WebhookError::HttpStatus(500)),
         WebhookStep::Skipped { to: 2_000 },
     ];
     steps.map(|step| Action::MoveWebhook { webhook: WEBHOOK, from: 0, step }).to_vec()
@@ -82,8 +82,11 @@ fn leavers() -> Vec<Action> {
         rounds: [].into_iter().collect(),
     };
     let counted = TaskCount { people: 1, without_address: 0, failed: 0 };
-    let steps =
-        [TaskStep::Ask, TaskStep::Begin(Document(plan)), TaskStep::End { run: 1, counted, statistics: None }];
+    let steps = [
+        TaskStep::Request,
+        TaskStep::Begin(JsonDocument(plan)),
+        TaskStep::End { run: 1, counted, statistics: None },
+    ];
     steps.map(|step| Action::DailyTask { task, step }).to_vec()
 }
 

@@ -3,12 +3,12 @@
 use passquorum_domain::directory::{
     AccountStatus, DistinguishedName, DomainPasswordRules, RulesSource, UserRecord, UserRef,
 };
-use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, ProfileValue};
-use passquorum_domain::ports::{BarredReason, DirectoryReason, PasswordCheck};
+use passquorum_domain::policy::profile::{AttributeVersion, DirectoryProfile, ProfileValue};
+use passquorum_domain::ports::{BarredReason, DirectoryErrorKind, PasswordCheck};
 use passquorum_domain::types::time::{Span, Timestamp};
 
 #[derive(Debug, Clone)]
-pub struct User {
+pub struct SimulatedAccount {
     /// sAMAccountName.
     pub account: String,
     pub dn: DistinguishedName,
@@ -37,16 +37,16 @@ pub struct User {
 /// The result of a password check.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum PasswordVerdict {
-    Right,
+    Correct,
     Wrong,
     /// The password was not checked.
     Locked,
 }
 
-impl User {
-    pub(super) fn held_profile(&self) -> HeldProfile {
+impl SimulatedAccount {
+    pub(super) fn held_profile(&self) -> DirectoryProfile {
         let place = AttributeVersion { attribute: "profile".to_owned(), version: Some(self.profile_version) };
-        HeldProfile::in_one(self.profile.clone(), place)
+        DirectoryProfile::in_one(self.profile.clone(), place)
     }
 
     pub(super) fn put_profile(&mut self, value: Option<ProfileValue>) {
@@ -85,7 +85,7 @@ impl User {
         format!("{}@sim.example", self.account)
     }
 
-    pub(super) fn record(&self, user: UserRef, rules: &Rules, now: Timestamp) -> UserRecord {
+    pub(super) fn record(&self, user: UserRef, rules: &SimulatedDomainPolicy, now: Timestamp) -> UserRecord {
         UserRecord {
             user,
             dn: self.dn.clone(),
@@ -104,12 +104,12 @@ impl User {
     }
 
     /// Fails if the access account may not change this user.
-    pub(super) fn must_be_served(&self) -> Result<(), DirectoryReason> {
-        if self.protected { Err(DirectoryReason::AccessDenied) } else { Ok(()) }
+    pub(super) fn must_be_served(&self) -> Result<(), DirectoryErrorKind> {
+        if self.protected { Err(DirectoryErrorKind::AccessDenied) } else { Ok(()) }
     }
 
     #[must_use]
-    pub fn is_locked(&self, rules: &Rules, now: Timestamp) -> bool {
+    pub fn is_locked(&self, rules: &SimulatedDomainPolicy, now: Timestamp) -> bool {
         self.locked.is_some_and(|at| now.since(at) < rules.lockout_duration)
     }
 
@@ -119,13 +119,18 @@ impl User {
     }
 
     /// Checks a password, and counts a wrong one.
-    pub(super) fn try_password(&mut self, password: &str, rules: &Rules, now: Timestamp) -> PasswordVerdict {
+    pub(super) fn try_password(
+        &mut self,
+        password: &str,
+        rules: &SimulatedDomainPolicy,
+        now: Timestamp,
+    ) -> PasswordVerdict {
         if self.is_locked(rules, now) {
             return PasswordVerdict::Locked;
         }
         if self.passwords.first().is_some_and(|present| present == password) {
             self.unlock();
-            return PasswordVerdict::Right;
+            return PasswordVerdict::Correct;
         }
         let forgotten = self.locked.is_some() || now.since(self.wrong.1) >= rules.lockout_duration;
         let count = if forgotten { 1 } else { self.wrong.0 + 1 };
@@ -139,13 +144,13 @@ impl User {
         match verdict {
             PasswordVerdict::Wrong => PasswordCheck::Wrong,
             PasswordVerdict::Locked => PasswordCheck::Barred(BarredReason::Locked),
-            PasswordVerdict::Right if self.disabled => PasswordCheck::Barred(BarredReason::Disabled),
-            PasswordVerdict::Right if self.password_set.is_none() => PasswordCheck::RightButMustChange,
-            PasswordVerdict::Right => PasswordCheck::Right,
+            PasswordVerdict::Correct if self.disabled => PasswordCheck::Barred(BarredReason::Disabled),
+            PasswordVerdict::Correct if self.password_set.is_none() => PasswordCheck::RightButMustChange,
+            PasswordVerdict::Correct => PasswordCheck::Right,
         }
     }
 
-    pub(super) fn password_rules(&self, rules: &Rules) -> DomainPasswordRules {
+    pub(super) fn password_rules(&self, rules: &SimulatedDomainPolicy) -> DomainPasswordRules {
         let (source, min_length) = match &self.pso {
             Some((dn, length)) => (RulesSource::Pso(dn.clone()), *length),
             None => (RulesSource::Domain, rules.min_length),
@@ -163,14 +168,14 @@ impl User {
     pub(super) fn set_password(
         &mut self,
         new: &str,
-        rules: &Rules,
+        rules: &SimulatedDomainPolicy,
         now: Timestamp,
-    ) -> Result<(), DirectoryReason> {
+    ) -> Result<(), DirectoryErrorKind> {
         let is_long = new.encode_utf16().count() >= self.password_rules(rules).min_length as usize;
         let history = rules.history as usize;
         let is_used = self.passwords.iter().take(history).any(|earlier| earlier == new);
         if !is_long || is_used || !is_complex(new, &self.account) {
-            return Err(DirectoryReason::PasswordPolicy);
+            return Err(DirectoryErrorKind::PasswordPolicy);
         }
         self.passwords.insert(0, new.to_owned());
         self.passwords.truncate(history.max(1));
@@ -191,7 +196,7 @@ fn is_complex(password: &str, account: &str) -> bool {
 
 /// The domain's password and lockout policy.
 #[derive(Debug, Clone)]
-pub struct Rules {
+pub struct SimulatedDomainPolicy {
     /// The minimum length of a password.
     pub min_length: u32,
     /// How many of the last passwords, including the present one, cannot be used again.

@@ -1,20 +1,20 @@
 //! The content of the simulated domain: users by `objectGUID`, groups, and the domain's rules.
 
-use super::account::{Rules, User};
+use super::account::{SimulatedAccount, SimulatedDomainPolicy};
 use passquorum_domain::directory::{
-    Computer, ComputerName, DistinguishedName, LoginName, ObjectGuid, implicit_upn,
+    ComputerAccount, ComputerName, DistinguishedName, LoginName, ObjectGuid, implicit_upn,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Debug, Clone)]
-pub struct Domain {
-    pub rules: Rules,
-    pub users: BTreeMap<ObjectGuid, User>,
+pub struct SimulatedDomain {
+    pub rules: SimulatedDomainPolicy,
+    pub users: BTreeMap<ObjectGuid, SimulatedAccount>,
     /// Groups, with the DNs of their direct members.
     pub groups: BTreeMap<DistinguishedName, Vec<DistinguishedName>>,
     /// The name by which each object was last found.
     pub found_by: BTreeMap<ObjectGuid, String>,
-    pub computers: BTreeMap<ComputerName, Computer>,
+    pub computers: BTreeMap<ComputerName, ComputerAccount>,
 }
 
 /// Compares names without regard to case, as a directory does.
@@ -22,10 +22,10 @@ pub(super) fn same(left: &str, right: &str) -> bool {
     left.to_lowercase() == right.to_lowercase()
 }
 
-impl Domain {
+impl SimulatedDomain {
     /// All users with this name.
-    pub fn called(&self, name: &LoginName) -> Vec<(ObjectGuid, &User)> {
-        let is = |user: &User| match name {
+    pub fn called(&self, name: &LoginName) -> Vec<(ObjectGuid, &SimulatedAccount)> {
+        let is = |user: &SimulatedAccount| match name {
             LoginName::Account { account, .. } => same(&user.account, account),
             LoginName::Address(address) => {
                 let implicit = implicit_upn(&user.account, &user.dn);
@@ -55,7 +55,7 @@ impl Domain {
     }
 
     /// The groups of a user: primary, direct and nested.
-    pub(super) fn groups_of(&self, user: &User) -> BTreeSet<DistinguishedName> {
+    pub(super) fn groups_of(&self, user: &SimulatedAccount) -> BTreeSet<DistinguishedName> {
         let mut found = BTreeSet::from([user.primary_group.clone()]);
         let mut open = vec![user.dn.clone(), user.primary_group.clone()];
         while let Some(member) = open.pop() {

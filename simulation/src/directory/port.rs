@@ -1,21 +1,21 @@
 //! Implements the `Directory` port for the simulated directory.
 
-use super::account::{PasswordVerdict, User};
-use super::{Domain, Kind, Note, SimulatedDirectory};
-use crate::ledger::Change;
+use super::account::{PasswordVerdict, SimulatedAccount};
+use super::{AccessKind, ChangeRecorder, SimulatedDirectory, SimulatedDomain};
+use crate::fact_log::AppliedChange;
 use async_trait::async_trait;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::DomainLockout;
 use passquorum_domain::directory::{
-    Computer, ComputerName, DistinguishedName, DomainPasswordRules, ListedUser, LoginName, ObjectGuid,
+    ComputerAccount, ComputerName, DistinguishedName, DomainPasswordRules, ListedUser, LoginName, ObjectGuid,
     PersonQuery, UserRecord, UserRef, implicit_upn,
 };
-use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
-use passquorum_domain::policy::scope::Belonging;
+use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
+use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::ports::{
-    Candidate, Directories, Directory, DirectoryError, DirectoryReason, Found, HavingProfile, Listing,
-    ObjectQuery, PasswordCheck, ResetOptions, UserPages,
+    Directory, DirectoryError, DirectoryErrorKind, DirectoryProvider, ObjectQuery, PasswordCheck,
+    ProfileFilter, ResetOptions, UserCandidate, UserFilter, UserLookup, UserPages,
 };
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::time::Timestamp;
@@ -23,7 +23,7 @@ use std::sync::Arc;
 
 impl SimulatedDirectory {
     fn reference(&self, guid: ObjectGuid) -> UserRef {
-        UserRef { connection: self.connection, guid, dc: super::DC.to_owned() }
+        UserRef { connection: self.connection, guid, dc: super::DC_HOST.to_owned() }
     }
 
     /// The object that a reset changes. It is `guid`, unless a bug is planted.
@@ -43,11 +43,13 @@ impl SimulatedDirectory {
         &self,
         operation: &'static str,
         guid: ObjectGuid,
-        change: Change,
-        act: impl FnOnce(&mut User, &Domain, Timestamp) -> Result<(), DirectoryReason> + Send + 'static,
+        change: AppliedChange,
+        act: impl FnOnce(&mut SimulatedAccount, &SimulatedDomain, Timestamp) -> Result<(), DirectoryErrorKind>
+        + Send
+        + 'static,
     ) -> Result<(), DirectoryError> {
-        self.call(operation, Kind::Changes(guid), move |domain, now, note: Note<'_>| {
-            let mut user = domain.users.get(&guid).cloned().ok_or(DirectoryReason::NotFound)?;
+        self.call(operation, AccessKind::Write(guid), move |domain, now, note: ChangeRecorder<'_>| {
+            let mut user = domain.users.get(&guid).cloned().ok_or(DirectoryErrorKind::NotFound)?;
             user.must_be_served()?;
             act(&mut user, domain, now)?;
             domain.users.insert(guid, user);
@@ -61,7 +63,7 @@ impl SimulatedDirectory {
 #[async_trait]
 impl Directory for SimulatedDirectory {
     async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, DirectoryError> {
-        self.call("read password rules", Kind::Reads, |domain, _, _| {
+        self.call("read password rules", AccessKind::Read, |domain, _, _| {
             let threshold = domain.rules.lockout_threshold;
             let window = domain.rules.lockout_duration;
             Ok(Some(DomainLockout { threshold, window }))
@@ -69,25 +71,26 @@ impl Directory for SimulatedDirectory {
         .await
     }
 
-    async fn find(&self, name: &LoginName) -> Result<Found, DirectoryError> {
+    async fn find(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
         let this = self.clone();
         let name = name.clone();
-        self.call("find user", Kind::Reads, move |domain, now, _| {
+        self.call("find user", AccessKind::Read, move |domain, now, _| {
             let found = domain.called(&name).into_iter();
-            let record =
-                |(guid, user): (ObjectGuid, &User)| user.record(this.reference(guid), &domain.rules, now);
+            let record = |(guid, user): (ObjectGuid, &SimulatedAccount)| {
+                user.record(this.reference(guid), &domain.rules, now)
+            };
             let mut records = name.owners(
                 found.map(record).collect(),
                 |record| record.upn.as_deref(),
                 |record| implicit_upn(&record.account, &record.dn),
             );
             Ok(match (records.pop(), records.is_empty()) {
-                (None, _) => Found::Nobody,
+                (None, _) => UserLookup::NotFound,
                 (Some(record), true) => {
                     domain.found_by.insert(record.user.guid, record.account.clone());
-                    Found::One(Box::new(record))
+                    UserLookup::One(Box::new(record))
                 }
-                _ => Found::Several,
+                _ => UserLookup::Ambiguous,
             })
         })
         .await
@@ -98,17 +101,17 @@ impl Directory for SimulatedDirectory {
         query: &PersonQuery,
         shown: &[&'static str],
         most: u32,
-    ) -> Result<Vec<Candidate>, DirectoryError> {
+    ) -> Result<Vec<UserCandidate>, DirectoryError> {
         let this = self.clone();
         let query = query.clone();
         let shown = shown.contains(&"mail");
-        self.call("search users", Kind::Reads, move |domain, now, _| {
+        self.call("search users", AccessKind::Read, move |domain, now, _| {
             let records = domain
                 .users
                 .iter()
                 .map(|(guid, user)| user.record(this.reference(*guid), &domain.rules, now));
             let found = records.filter(|record| query.means(&record.display_name, record.mail.as_deref()));
-            let candidate = |record: UserRecord| Candidate {
+            let candidate = |record: UserRecord| UserCandidate {
                 shown: record.mail.clone().filter(|_| shown).into_iter().collect(),
                 record,
             };
@@ -121,25 +124,29 @@ impl Directory for SimulatedDirectory {
         &self,
         name: &ComputerName,
         _: &[DistinguishedName],
-    ) -> Result<Option<Computer>, DirectoryError> {
+    ) -> Result<Option<ComputerAccount>, DirectoryError> {
         let name = name.clone();
-        self.call("find computer", Kind::Reads, move |domain, _, _| Ok(domain.computers.get(&name).cloned()))
-            .await
+        self.call("find computer", AccessKind::Read, move |domain, _, _| {
+            Ok(domain.computers.get(&name).cloned())
+        })
+        .await
     }
 
-    async fn list(&self, listing: &Listing) -> Result<Box<dyn UserPages>, DirectoryError> {
+    async fn list(&self, listing: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
         let this = self.clone();
         let listing = listing.clone();
-        let users = self.call("list users", Kind::Reads, move |domain, now, _| {
+        let users = self.call("list users", AccessKind::Read, move |domain, now, _| {
             let group = match &listing.member_of {
-                Some(group) => Some(domain.group(group).ok_or(DirectoryReason::NotFound)?),
+                Some(group) => Some(domain.group(group).ok_or(DirectoryErrorKind::NotFound)?),
                 None => None,
             };
-            let has_profile = |user: &User| match listing.profile {
-                HavingProfile::OrNot => true,
-                HavingProfile::Anywhere | HavingProfile::InPresentAttribute => user.profile.is_some(),
-                HavingProfile::InFormerAttribute => false,
-                HavingProfile::MadeUnderOthers(digest) => {
+            let has_profile = |user: &SimulatedAccount| match listing.profile {
+                ProfileFilter::Any => true,
+                ProfileFilter::InEitherAttribute | ProfileFilter::InCurrentAttribute => {
+                    user.profile.is_some()
+                }
+                ProfileFilter::InFormerAttribute => false,
+                ProfileFilter::DigestOtherThan(digest) => {
                     let made = user.profile.as_ref().and_then(|profile| profile.digest);
                     made.is_some_and(|made| made != digest)
                 }
@@ -165,8 +172,8 @@ impl Directory for SimulatedDirectory {
     async fn read(&self, user: &UserRef) -> Result<UserRecord, DirectoryError> {
         let guid = user.guid;
         let reference = self.reference(user.guid);
-        self.call("read user", Kind::Reads, move |domain, now, _| {
-            let user = domain.users.get(&guid).ok_or(DirectoryReason::NotFound)?;
+        self.call("read user", AccessKind::Read, move |domain, now, _| {
+            let user = domain.users.get(&guid).ok_or(DirectoryErrorKind::NotFound)?;
             Ok(user.record(reference, &domain.rules, now))
         })
         .await
@@ -177,14 +184,14 @@ impl Directory for SimulatedDirectory {
         user: &UserRecord,
         groups: &[DistinguishedName],
         containers: &[DistinguishedName],
-    ) -> Result<Belonging, DirectoryError> {
+    ) -> Result<ScopeMemberships, DirectoryError> {
         let user = user.clone();
         let groups = groups.to_vec();
         let containers = containers.to_vec();
-        self.call("read groups", Kind::Reads, move |domain, _, _| {
-            let known = domain.users.get(&user.user.guid).ok_or(DirectoryReason::NotFound)?;
+        self.call("read groups", AccessKind::Read, move |domain, _, _| {
+            let known = domain.users.get(&user.user.guid).ok_or(DirectoryErrorKind::NotFound)?;
             let own = domain.groups_of(known);
-            let mut belonging = Belonging::default();
+            let mut belonging = ScopeMemberships::default();
             for group in &groups {
                 belonging.add(group, domain.group(group).map(|known| own.contains(known)));
             }
@@ -202,7 +209,7 @@ impl Directory for SimulatedDirectory {
         most: u32,
     ) -> Result<Vec<DistinguishedName>, DirectoryError> {
         let query = query.clone();
-        self.call("search groups and OUs", Kind::Reads, move |domain, _, _| {
+        self.call("search groups and OUs", AccessKind::Read, move |domain, _, _| {
             Ok(query.among(domain.groups.keys(), domain.users.values().map(|user| &user.dn), most))
         })
         .await
@@ -210,7 +217,7 @@ impl Directory for SimulatedDirectory {
 
     async fn missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>, DirectoryError> {
         let names = names.to_vec();
-        self.call("look for objects", Kind::Reads, move |domain, _, _| {
+        self.call("look for objects", AccessKind::Read, move |domain, _, _| {
             let is_there = |name: &DistinguishedName| domain.group(name).is_some() || domain.holds(name);
             Ok(names.into_iter().filter(|name| !is_there(name)).collect())
         })
@@ -224,8 +231,8 @@ impl Directory for SimulatedDirectory {
     ) -> Result<PasswordCheck, DirectoryError> {
         let guid = user.user.guid;
         let password = password.expose().to_owned();
-        self.call("check password", Kind::Reads, move |domain, now, _| {
-            let user = domain.users.get_mut(&guid).ok_or(DirectoryReason::NotFound)?;
+        self.call("check password", AccessKind::Read, move |domain, now, _| {
+            let user = domain.users.get_mut(&guid).ok_or(DirectoryErrorKind::NotFound)?;
             let verdict = user.try_password(&password, &domain.rules, now);
             Ok(user.logon(verdict))
         })
@@ -239,7 +246,7 @@ impl Directory for SimulatedDirectory {
         options: ResetOptions,
     ) -> Result<(), DirectoryError> {
         let new = new.expose().to_owned();
-        let change = Change::Reset(new.clone());
+        let change = AppliedChange::Reset(new.clone());
         self.change("reset password", self.target_of_reset(user.guid), change, move |user, domain, now| {
             user.set_password(&new, &domain.rules, now)?;
             if options.unlock {
@@ -260,21 +267,21 @@ impl Directory for SimulatedDirectory {
         let guid = user.guid;
         let old = old.expose().to_owned();
         let new = new.expose().to_owned();
-        self.call("change password", Kind::Changes(guid), move |domain, now, note: Note<'_>| {
-            let user = domain.users.get_mut(&guid).ok_or(DirectoryReason::NotFound)?;
+        self.call("change password", AccessKind::Write(guid), move |domain, now, note: ChangeRecorder<'_>| {
+            let user = domain.users.get_mut(&guid).ok_or(DirectoryErrorKind::NotFound)?;
             match user.try_password(&old, &domain.rules, now) {
-                PasswordVerdict::Right => user.set_password(&new, &domain.rules, now)?,
-                PasswordVerdict::Wrong => return Err(DirectoryReason::WrongPassword),
-                PasswordVerdict::Locked => return Err(DirectoryReason::AccountLocked),
+                PasswordVerdict::Correct => user.set_password(&new, &domain.rules, now)?,
+                PasswordVerdict::Wrong => return Err(DirectoryErrorKind::WrongPassword),
+                PasswordVerdict::Locked => return Err(DirectoryErrorKind::AccountLocked),
             }
-            note.made(guid, Change::Replaced(new));
+            note.made(guid, AppliedChange::Replaced(new));
             Ok(())
         })
         .await
     }
 
     async fn unlock(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.change("unlock account", user.guid, Change::Unlocked, |user, _, _| {
+        self.change("unlock account", user.guid, AppliedChange::Unlocked, |user, _, _| {
             user.unlock();
             Ok(())
         })
@@ -282,7 +289,7 @@ impl Directory for SimulatedDirectory {
     }
 
     async fn enable(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.change("enable account", user.guid, Change::Enabled, |user, _, _| {
+        self.change("enable account", user.guid, AppliedChange::Enabled, |user, _, _| {
             user.disabled = false;
             Ok(())
         })
@@ -290,7 +297,7 @@ impl Directory for SimulatedDirectory {
     }
 
     async fn set_must_change(&self, user: &UserRef) -> Result<(), DirectoryError> {
-        self.change("require a new password", user.guid, Change::MustChange, |user, _, _| {
+        self.change("require a new password", user.guid, AppliedChange::MustChange, |user, _, _| {
             user.password_set = None;
             Ok(())
         })
@@ -299,17 +306,17 @@ impl Directory for SimulatedDirectory {
 
     async fn password_rules(&self, user: &UserRef) -> Result<DomainPasswordRules, DirectoryError> {
         let guid = user.guid;
-        self.call("read password rules", Kind::Reads, move |domain, _, _| {
-            let user = domain.users.get(&guid).ok_or(DirectoryReason::NotFound)?;
+        self.call("read password rules", AccessKind::Read, move |domain, _, _| {
+            let user = domain.users.get(&guid).ok_or(DirectoryErrorKind::NotFound)?;
             Ok(user.password_rules(&domain.rules))
         })
         .await
     }
 
-    async fn read_profile(&self, user: &UserRef) -> Result<HeldProfile, DirectoryError> {
+    async fn read_profile(&self, user: &UserRef) -> Result<DirectoryProfile, DirectoryError> {
         let guid = user.guid;
-        self.call("read profile", Kind::Reads, move |domain, _, _| {
-            domain.users.get(&guid).map(User::held_profile).ok_or(DirectoryReason::NotFound)
+        self.call("read profile", AccessKind::Read, move |domain, _, _| {
+            domain.users.get(&guid).map(SimulatedAccount::held_profile).ok_or(DirectoryErrorKind::NotFound)
         })
         .await
     }
@@ -317,16 +324,16 @@ impl Directory for SimulatedDirectory {
     async fn write_profile(
         &self,
         user: &UserRef,
-        expected: &HeldProfile,
+        expected: &DirectoryProfile,
         new: Option<&ProfileValue>,
     ) -> Result<(), DirectoryError> {
         let expected = expected.clone();
         let new = new.cloned();
-        self.change("write profile", user.guid, Change::Profile, move |user, _, _| {
+        self.change("write profile", user.guid, AppliedChange::Profile, move |user, _, _| {
             let held = user.held_profile();
             let moved_on = new.is_some() && held.next.version != expected.next.version;
             if held.value != expected.value || moved_on {
-                return Err(DirectoryReason::Changed);
+                return Err(DirectoryErrorKind::Changed);
             }
             user.put_profile(new);
             Ok(())
@@ -335,17 +342,17 @@ impl Directory for SimulatedDirectory {
     }
 
     async fn check(&self) -> Result<(), DirectoryError> {
-        self.call("reach the domain", Kind::Reads, |_, _, _| Ok(())).await
+        self.call("reach the domain", AccessKind::Read, |_, _, _| Ok(())).await
     }
 }
 
 #[async_trait]
-impl Directories for SimulatedDirectory {
+impl DirectoryProvider for SimulatedDirectory {
     async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
         if connection == self.connection {
             return Ok(Arc::new(self.clone()));
         }
-        Err(super::error("open", DirectoryReason::NotFound))
+        Err(super::error("open", DirectoryErrorKind::NotFound))
     }
 
     async fn try_out(&self, _: &DomainConnection) -> Result<(), DirectoryError> {

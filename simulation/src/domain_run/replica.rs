@@ -1,30 +1,30 @@
 //! One replica: its state, and the stored cells that survive a crash.
 
 use passquorum_domain::state::command::Command;
-use passquorum_domain::state::outcome::Outcome;
-use passquorum_domain::state::{Cell, CellKey, State};
+use passquorum_domain::state::outcome::CommandOutcome;
+use passquorum_domain::state::{CellKey, RealmState, StateCell};
 use std::collections::BTreeMap;
 
-pub type Cells = BTreeMap<Vec<u8>, Vec<u8>>;
+pub type CellMap = BTreeMap<Vec<u8>, Vec<u8>>;
 
 #[derive(Debug, thiserror::Error)]
-pub enum StoreError {
+pub enum ReplicaStoreError {
     #[error("a cell does not encode: {0}")]
     Encoding(#[from] serde_json::Error),
     #[error(transparent)]
-    Mismatch(#[from] passquorum_domain::state::MismatchedCell),
+    Mismatch(#[from] passquorum_domain::state::CellMismatchError),
 }
 
 #[derive(Default)]
-pub struct Replica {
-    state: State,
+pub struct SimulatedReplica {
+    state: RealmState,
     /// The number of applied log entries.
     applied: usize,
-    cells: Cells,
-    durable: (usize, Cells),
+    cells: CellMap,
+    durable: (usize, CellMap),
 }
 
-impl Replica {
+impl SimulatedReplica {
     /// The number of applied log entries.
     #[must_use]
     pub fn applied(&self) -> usize {
@@ -32,18 +32,18 @@ impl Replica {
     }
 
     #[must_use]
-    pub fn state(&self) -> &State {
+    pub fn state(&self) -> &RealmState {
         &self.state
     }
 
     /// The written cells, durable or not.
     #[must_use]
-    pub fn cells(&self) -> &Cells {
+    pub fn cells(&self) -> &CellMap {
         &self.cells
     }
 
     /// Applies the next entry and writes only the cells that it touched.
-    pub fn apply(&mut self, command: Command) -> Result<Outcome, StoreError> {
+    pub fn apply(&mut self, command: Command) -> Result<CommandOutcome, ReplicaStoreError> {
         let applied = self.state.apply(command);
         for key in applied.touched {
             let bytes = serde_json::to_vec(&key)?;
@@ -62,7 +62,7 @@ impl Replica {
     }
 
     /// Loses everything that was not durable, and recovers from the rest.
-    pub fn crash(&mut self) -> Result<(), StoreError> {
+    pub fn crash(&mut self) -> Result<(), ReplicaStoreError> {
         let (applied, cells) = self.durable.clone();
         self.state = restore(&cells)?;
         self.applied = applied;
@@ -71,19 +71,19 @@ impl Replica {
     }
 }
 
-pub fn restore(cells: &Cells) -> Result<State, StoreError> {
-    let mut state = State::default();
+pub fn restore(cells: &CellMap) -> Result<RealmState, ReplicaStoreError> {
+    let mut state = RealmState::default();
     for (key, cell) in cells {
         let key: CellKey = serde_json::from_slice(key)?;
-        let cell: Cell = serde_json::from_slice(cell)?;
+        let cell: StateCell = serde_json::from_slice(cell)?;
         state.restore_cell(key, cell)?;
     }
     Ok(state)
 }
 
 /// Writes all cells of a state.
-pub fn all_cells(state: &State) -> Result<Cells, StoreError> {
-    let mut cells = Cells::new();
+pub fn all_cells(state: &RealmState) -> Result<CellMap, ReplicaStoreError> {
+    let mut cells = CellMap::new();
     for key in state.cell_keys() {
         if let Some(cell) = state.cell(&key) {
             cells.insert(serde_json::to_vec(&key)?, serde_json::to_vec(&cell)?);

@@ -1,14 +1,14 @@
 //! Draws the commands of simulated users and nodes from the seed, including repeated and outdated ones.
 
-use crate::invariant::lockout_bound::{LOCK, THRESHOLD};
+use crate::invariant::lockout_bound::{LOCKOUT_DURATION, LOCKOUT_THRESHOLD};
 use passquorum_domain::authentication::lockout::{AttemptTarget, LockoutSettings};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::qa::{QaPolicy, Question, QuestionKind};
+use passquorum_domain::policy::qa::{QaPolicy, QuestionKind, SecurityQuestion};
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, AdmitNode, Command, CreateRealm, NewNode};
-use passquorum_domain::state::instance::{KeyWrap, Role};
+use passquorum_domain::state::instance::{KeyWrap, NodeRole};
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::state::token::JoinToken;
@@ -26,7 +26,7 @@ use uuid::Uuid;
 
 /// The maximum age of a repeated command. A leader refuses commands that are over a minute old, and much older ones would look as if
 /// clocks had been set back.
-const OLDEST_REPETITION: Span = Span::minutes(5);
+const MAX_REPLAY_AGE: Span = Span::minutes(5);
 
 /// The configuration of a simulated realm, with one policy for all users.
 pub fn config(rng: &mut SmallRng) -> RealmConfig {
@@ -35,8 +35,11 @@ pub fn config(rng: &mut SmallRng) -> RealmConfig {
 }
 
 fn config_with(rng: &mut SmallRng, policy: PolicyId) -> RealmConfig {
-    let question =
-        Question::new(QuestionId(uuid(rng)), QuestionKind::Mandatory, "The street of your first school?");
+    let question = SecurityQuestion::new(
+        QuestionId(uuid(rng)),
+        QuestionKind::Mandatory,
+        "The street of your first school?",
+    );
     let everyone = ManagementPolicy {
         id: policy,
         name: "Everyone".to_owned(),
@@ -51,9 +54,13 @@ fn config_with(rng: &mut SmallRng, policy: PolicyId) -> RealmConfig {
             reject_answer_in_question: true,
             keep_mandatory_answers: false,
         },
-        lockout: LockoutSettings { threshold: THRESHOLD, duration: LOCK, reset_after: LOCK },
+        lockout: LockoutSettings {
+            threshold: LOCKOUT_THRESHOLD,
+            duration: LOCKOUT_DURATION,
+            reset_after: LOCKOUT_DURATION,
+        },
         password_rules: Vec::new(),
-        notices: passquorum_domain::mail::Notices::default(),
+        notices: passquorum_domain::email::NoticeRecipients::default(),
         helpdesk: passquorum_domain::policy::helpdesk::HelpdeskPolicy::default(),
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
         methods: None,
@@ -65,7 +72,7 @@ fn config_with(rng: &mut SmallRng, policy: PolicyId) -> RealmConfig {
     RealmConfig { policies: vec![everyone], ..RealmConfig::empty() }
 }
 
-pub struct Workload {
+pub struct CommandGenerator {
     rng: SmallRng,
     now: Timestamp,
     sent: Vec<Command>,
@@ -75,7 +82,7 @@ pub struct Workload {
     policy: PolicyId,
 }
 
-impl Workload {
+impl CommandGenerator {
     #[must_use]
     pub fn new(mut rng: SmallRng) -> Self {
         let policy = PolicyId(uuid(&mut rng));
@@ -114,7 +121,7 @@ impl Workload {
     /// The next command: a new one, a repeated one, or one from a slow clock.
     pub fn next(&mut self, revision: Revision) -> Command {
         self.now = self.now.plus(Span(self.rng.gen_range(0..20_000)));
-        let earliest = self.now.minus(OLDEST_REPETITION);
+        let earliest = self.now.minus(MAX_REPLAY_AGE);
         self.sent.retain(|command| command.at >= earliest);
         if self.rng.gen_bool(0.1)
             && let Some(earlier) = self.sent.choose(&mut self.rng)
@@ -226,7 +233,7 @@ impl Workload {
                 Action::CreateJoinToken(JoinToken {
                     id,
                     secret,
-                    role: Role::Voter,
+                    role: NodeRole::Voter,
                     expires_at,
                     used_by: None,
                 })

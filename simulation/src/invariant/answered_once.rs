@@ -1,13 +1,13 @@
 //! Invariant: a computer's challenge is answered once, ever. Only one run reads a response to it, and always the same one. The computer
 //! accepts that response for the run's user, with a password that the directory had taken before.
 
-use super::Broken;
-use crate::ledger::{Change, Evidence, Fact};
+use super::InvariantError;
+use crate::fact_log::{AppliedChange, Fact, InvariantInput};
 use std::collections::BTreeMap;
 use uuid::Uuid;
 
-pub fn check(evidence: &Evidence) -> Result<(), Broken> {
-    let broken = |what: String| Err(Broken::new("answered-once", what));
+pub fn check(evidence: &InvariantInput) -> Result<(), InvariantError> {
+    let broken = |what: String| Err(InvariantError::new("answered-once", what));
     let mut asked = BTreeMap::new();
     let mut answers = BTreeMap::new();
     for (place, fact) in evidence.facts.iter().enumerate() {
@@ -26,7 +26,7 @@ pub fn check(evidence: &Evidence) -> Result<(), Broken> {
                         first.0
                     ));
                 }
-                let reset = Change::Reset(password.clone());
+                let reset = AppliedChange::Reset(password.clone());
                 if !evidence
                     .changes()
                     .any(|(at, _, guid, change)| at < place && guid == *user && *change == reset)

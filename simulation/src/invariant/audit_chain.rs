@@ -1,10 +1,10 @@
 //! Invariant: the audit is a hash chain without gaps.
 
-use super::Broken;
-use passquorum_domain::state::State;
+use super::InvariantError;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::verify_chain;
 
-pub fn check(state: &State) -> Result<(), Broken> {
+pub fn check(state: &RealmState) -> Result<(), InvariantError> {
     verify_chain(state.audit())
-        .map_err(|seq| Broken::new("audit-chain", format!("record {seq} does not follow")))
+        .map_err(|seq| InvariantError::new("audit-chain", format!("record {seq} does not follow")))
 }

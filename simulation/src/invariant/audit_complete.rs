@@ -1,14 +1,14 @@
 //! Invariant: every acknowledged write of a label has exactly one record in the audit. It is checked in the final state, unless the
 //! audit has already dropped old records.
 
-use super::{Broken, audit_chain};
-use crate::history::{Answer, Operation, PutOutcome};
-use passquorum_domain::state::State;
+use super::{InvariantError, audit_chain};
+use crate::history::{ClientOperation, OpResponse, PutOutcome};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::AuditEvent;
 use std::collections::BTreeMap;
 
 /// Compares the final state with the answers that clients got.
-pub fn check(state: &State, history: &[Operation]) -> Result<(), Broken> {
+pub fn check(state: &RealmState, history: &[ClientOperation]) -> Result<(), InvariantError> {
     audit_chain::check(state)?;
     if state.audit().next().is_none_or(|first| first.seq != 1) {
         return Ok(());
@@ -20,12 +20,12 @@ pub fn check(state: &State, history: &[Operation]) -> Result<(), Broken> {
         }
     }
     for operation in history {
-        let Some(Answer::Put(PutOutcome::Ok { revision })) = operation.result else { continue };
+        let Some(OpResponse::Put(PutOutcome::Ok { revision })) = operation.result else { continue };
         let key = operation.op.key();
         let found = records.get(&(key, revision)).copied().unwrap_or(0);
         if found != 1 {
             let what = format!("the write of {key:?} as revision {revision} has {found} records");
-            return Err(Broken::new("audit-complete", what));
+            return Err(InvariantError::new("audit-complete", what));
         }
     }
     Ok(())

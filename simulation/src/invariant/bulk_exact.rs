@@ -1,14 +1,14 @@
 //! Invariant: a bulk task changes only the users of its list, and none before another administrator has approved it, if it needs that.
 //! When it is done, it has locked each of them once, and has forced a change on each or names the problem.
 
-use super::Broken;
-use crate::ledger::{Evidence, Fact};
+use super::InvariantError;
+use crate::fact_log::{Fact, InvariantInput};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::bulk_task::BulkStatus;
 use passquorum_domain::types::time::Timestamp;
 
-pub fn check(evidence: &Evidence) -> Result<(), Broken> {
-    let broken = |what: String| Err(Broken::new("bulk-exact", what));
+pub fn check(evidence: &InvariantInput) -> Result<(), InvariantError> {
+    let broken = |what: String| Err(InvariantError::new("bulk-exact", what));
     let tasks = evidence.facts.iter().filter_map(|fact| match fact {
         Fact::BulkRequested { id, users, needs_approval } => Some((*id, users, *needs_approval)),
         _ => None,

@@ -1,16 +1,16 @@
 //! Invariant: the audit matches the changes in the directory. Each change has a ticket that was opened before it, and no record
 //! reports a wrong outcome.
 
-use super::Broken;
-use crate::ledger::Evidence;
+use super::InvariantError;
+use crate::fact_log::InvariantInput;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::ticket::TicketResult;
 use passquorum_domain::types::ids::TicketId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Checks a run. `tickets` has the ticket of each change, by the place of its [`crate::ledger::Fact::Sent`].
-pub fn check(evidence: &Evidence, tickets: &BTreeMap<usize, TicketId>) -> Result<(), Broken> {
-    let broken = |what: String| Err(Broken::new("changes-audited", what));
+/// Checks a run. `tickets` has the ticket of each change, by the place of its [`crate::fact_log::Fact::ChangeSent`].
+pub fn check(evidence: &InvariantInput, tickets: &BTreeMap<usize, TicketId>) -> Result<(), InvariantError> {
+    let broken = |what: String| Err(InvariantError::new("changes-audited", what));
     if evidence.state.audit().next().is_some_and(|first| first.seq > 1) {
         return Ok(());
     }

@@ -1,20 +1,20 @@
-//! Invariant: no user gets more than [`MailCode::MAX_SENT`] codes within an hour. Every run is shorter than that by any node's clock.
+//! Invariant: no user gets more than [`EmailCode::MAX_SENT`] codes within an hour. Every run is shorter than that by any node's clock.
 
-use super::Broken;
-use crate::ledger::{Evidence, Fact};
-use passquorum_domain::authentication::mail_code::MailCode;
+use super::InvariantError;
+use crate::fact_log::{Fact, InvariantInput};
+use passquorum_domain::authentication::email_code::EmailCode;
 use std::collections::BTreeMap;
 
-pub fn check(evidence: &Evidence) -> Result<(), Broken> {
+pub fn check(evidence: &InvariantInput) -> Result<(), InvariantError> {
     let mut codes = BTreeMap::new();
     for fact in &evidence.facts {
-        let Fact::CodeKept(subject, _) = fact else { continue };
+        let Fact::CodeStored(subject, _) = fact else { continue };
         let count = codes.entry(*subject).or_insert(0);
         *count += 1;
-        if *count > MailCode::MAX_SENT {
+        if *count > EmailCode::MAX_SENT {
             let what =
-                format!("{count} codes were made for {subject:?}, and {} are allowed", MailCode::MAX_SENT);
-            return Err(Broken::new("codes-bounded", what));
+                format!("{count} codes were made for {subject:?}, and {} are allowed", EmailCode::MAX_SENT);
+            return Err(InvariantError::new("codes-bounded", what));
         }
     }
     Ok(())

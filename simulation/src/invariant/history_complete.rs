@@ -1,15 +1,15 @@
 //! Invariant: the history store of each node has every audit record once and in order. It has the note of a record unless the record's
 //! user was erased later.
 
-use super::Broken;
-use passquorum_domain::ports::history::Entry;
-use passquorum_domain::state::State;
+use super::InvariantError;
+use passquorum_domain::ports::history::HistoryEntry;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::ids::NodeId;
 
 /// Compares a store with a state. Either may have later records than the other.
-pub fn check(node: NodeId, entries: &[Entry], state: &State) -> Result<(), Broken> {
-    let broken = |what: String| Err(Broken::new("history-complete", format!("node {node} {what}")));
+pub fn check(node: NodeId, entries: &[HistoryEntry], state: &RealmState) -> Result<(), InvariantError> {
+    let broken = |what: String| Err(InvariantError::new("history-complete", format!("node {node} {what}")));
     if let Some((entry, seq)) = entries.iter().zip(1..).find(|(entry, seq)| entry.seq != *seq) {
         return broken(format!("has the record {} where {seq} belongs", entry.seq));
     }
@@ -23,7 +23,7 @@ pub fn check(node: NodeId, entries: &[Entry], state: &State) -> Result<(), Broke
         if record.event != AuditEvent::PeopleSearched {
             continue;
         }
-        let erases = |later: &Entry| later.event == "history.erase" && later.subject == entry.subject;
+        let erases = |later: &HistoryEntry| later.event == "history.erase" && later.subject == entry.subject;
         let is_erased = entries.iter().any(|later| later.seq > entry.seq && erases(later));
         let will_be = state
             .audit_after(record.seq)

@@ -1,21 +1,21 @@
 //! Invariant: without a success, no more attempts than the threshold are allowed within the duration of a lock. This check keeps a
 //! plain list of the allowed attempts, independent of the production counters.
 
-use super::Broken;
+use super::InvariantError;
 use passquorum_domain::types::time::{Span, Timestamp};
 
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::state::outcome::Outcome;
+use passquorum_domain::state::outcome::CommandOutcome;
 use std::collections::BTreeMap;
 
 /// The allowed attempts since the last success, by target.
 #[derive(Default)]
-pub struct LockoutBound {
+pub struct LockoutChecker {
     allowed: BTreeMap<AttemptTarget, Vec<Timestamp>>,
 }
 
-impl LockoutBound {
+impl LockoutChecker {
     /// Takes a command with an unknown outcome: it may have been a success.
     pub fn observe_unknown(&mut self, command: &Command) {
         if let Action::DecideAttempt { target, right: true, .. } = &command.action {
@@ -24,19 +24,19 @@ impl LockoutBound {
     }
 
     /// Checks one command that is not a repetition, and its outcome.
-    pub fn observe(&mut self, command: &Command, outcome: &Outcome) -> Result<(), Broken> {
+    pub fn observe(&mut self, command: &Command, outcome: &CommandOutcome) -> Result<(), InvariantError> {
         match (&command.action, outcome) {
             (Action::CountAttempt { target, .. }, Ok(_)) => {
                 let times = self.allowed.entry(*target).or_default();
                 times.push(command.at);
                 // Clocks may differ by half a minute, so only attempts that are surely within one lock count.
-                let window = LOCK.0.saturating_sub(60_000);
+                let window = LOCKOUT_DURATION.0.saturating_sub(60_000);
                 let recent =
                     times.iter().filter(|at| command.at.since(**at).0 < window && **at <= command.at);
                 let count = recent.count();
-                if count > THRESHOLD as usize {
+                if count > LOCKOUT_THRESHOLD as usize {
                     let what = format!("{count} attempts of {target:?} were let through within one lock");
-                    return Err(Broken::new("lockout-bound", what));
+                    return Err(InvariantError::new("lockout-bound", what));
                 }
             }
             (Action::DecideAttempt { target, right: true, .. }, Ok(_)) => {
@@ -49,7 +49,7 @@ impl LockoutBound {
 }
 
 /// The lockout threshold of the simulated policy.
-pub const THRESHOLD: u32 = 5;
+pub const LOCKOUT_THRESHOLD: u32 = 5;
 
 /// The duration of its locks.
-pub const LOCK: Span = Span::minutes(15);
+pub const LOCKOUT_DURATION: Span = Span::minutes(15);

@@ -2,33 +2,35 @@
 //! `Message-ID`. A node commits a claim before it offers a mail to the servers, so no server is offered a mail more often than there were
 //! claims. The claims of a mail do not overlap.
 
-use super::Broken;
-use crate::ledger::Fact;
-use passquorum_domain::mail::{MailClaim, MailResult, MailState};
-use passquorum_domain::state::State;
-use passquorum_domain::types::ids::MailId;
+use super::InvariantError;
+use crate::fact_log::Fact;
+use passquorum_domain::email::{EmailClaim, EmailResult, EmailState};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::types::ids::EmailId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Checks a state without waiting mails. The first `known` facts are older than the state.
-pub fn check(facts: &[Fact], known: usize, state: &State) -> Result<(), Broken> {
-    let broken = |what: String| Err(Broken::new("mails-delivered", what));
+pub fn check(facts: &[Fact], known: usize, state: &RealmState) -> Result<(), InvariantError> {
+    let broken = |what: String| Err(InvariantError::new("mails-delivered", what));
     let mut posted = BTreeMap::new();
     let mut delivered = BTreeSet::new();
-    let mut claims = BTreeMap::<MailId, Vec<_>>::new();
+    let mut claims = BTreeMap::<EmailId, Vec<_>>::new();
     let mut offers = BTreeMap::<_, usize>::new();
     for (place, fact) in facts.iter().enumerate() {
         match fact {
-            Fact::Posted(id, message) => drop(posted.insert(message, *id)),
-            Fact::Queued(id) | Fact::CodeKept(_, Some(id)) if place < known && state.mail(*id).is_none() => {
+            Fact::EmailProposed(id, message) => drop(posted.insert(message, *id)),
+            Fact::EmailQueued(id) | Fact::CodeStored(_, Some(id))
+                if place < known && state.mail(*id).is_none() =>
+            {
                 return broken(format!("mail {id} was queued, and the state does not know it"));
             }
-            Fact::Claimed(id, from, claim) => add(claims.entry(*id).or_default(), *from, *claim),
-            Fact::GaveBack(id, at, given) => {
+            Fact::EmailClaimed(id, from, claim) => add(claims.entry(*id).or_default(), *from, *claim),
+            Fact::ClaimReleased(id, at, given) => {
                 let held = claims.entry(*id).or_default().iter_mut().filter(|(_, claim)| claim == given);
                 held.for_each(|(_, claim)| claim.until = *at);
             }
-            Fact::Offered(server, message) => {
+            Fact::DeliveryAttempted(server, message) => {
                 let Some(id) = posted.get(message) else {
                     return broken(format!("{server} was offered the mail {message}, which no node queued"));
                 };
@@ -39,7 +41,7 @@ pub fn check(facts: &[Fact], known: usize, state: &State) -> Result<(), Broken> 
                     return broken(format!("{server} was offered mail {id} more often than it was claimed"));
                 }
             }
-            Fact::Delivered(message) => drop(delivered.insert(posted.get(message).copied())),
+            Fact::EmailDelivered(message) => drop(delivered.insert(posted.get(message).copied())),
             _ => {}
         }
     }
@@ -51,7 +53,7 @@ pub fn check(facts: &[Fact], known: usize, state: &State) -> Result<(), Broken> 
         }
     }
     for mail in state.outbox() {
-        let is_sent = matches!(&mail.state, MailState::Closed { result: MailResult::Sent, .. });
+        let is_sent = matches!(&mail.state, EmailState::Closed { result: EmailResult::Sent, .. });
         if is_sent && !delivered.contains(&Some(mail.id)) {
             return broken(format!("the state says that mail {} was sent, but no server has it", mail.id));
         }
@@ -60,8 +62,8 @@ pub fn check(facts: &[Fact], known: usize, state: &State) -> Result<(), Broken> 
 }
 
 /// Adds a claim to those of its mail. One that prolongs a claim of the same leader replaces it, and allows no further offer.
-fn add(claims: &mut Vec<(Timestamp, MailClaim)>, from: Timestamp, claim: MailClaim) {
-    let is_prolonged = |held: &MailClaim| {
+fn add(claims: &mut Vec<(Timestamp, EmailClaim)>, from: Timestamp, claim: EmailClaim) {
+    let is_prolonged = |held: &EmailClaim| {
         held.term == claim.term && from < held.until && claim.until >= held.until.plus(Span::minutes(5))
     };
     match claims.iter_mut().find(|(_, held)| is_prolonged(held)) {

@@ -1,15 +1,15 @@
 //! Invariant: the membership of the cluster is consistent. Learners neither vote nor lead. A removed node does not vote. A leaving
 //! node gets no new vote. No snapshot or restart loses the membership.
 
-use super::Broken;
-use passquorum_domain::state::instance::Role;
+use super::InvariantError;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::{Leadership, Progress};
+use passquorum_raft::{Leadership, MemberProgress};
 use std::collections::BTreeMap;
 
 /// Checks the leader and the membership from the view of one node.
-pub fn check(node: NodeId, belief: Leadership, progress: &Progress) -> Result<(), Broken> {
-    let broken = |what: String| Err(Broken::new("membership", format!("on node {node}, {what}")));
+pub fn check(node: NodeId, belief: Leadership, progress: &MemberProgress) -> Result<(), InvariantError> {
+    let broken = |what: String| Err(InvariantError::new("membership", format!("on node {node}, {what}")));
     let Some(applied) = progress.applied else { return Ok(()) };
     let index = applied.index;
     if progress.voters.is_empty() {
@@ -17,35 +17,35 @@ pub fn check(node: NodeId, belief: Leadership, progress: &Progress) -> Result<()
     }
     for voter in &progress.voters {
         let role = progress.state.instance(*voter).map(|instance| instance.role);
-        if let Some(role) = role.filter(|role| *role != Role::Voter) {
+        if let Some(role) = role.filter(|role| *role != NodeRole::Voter) {
             return broken(format!("node {voter} votes and is a {role}, as of entry {index}"));
         }
     }
     let leads = belief.leader == Some(node);
     let role = progress.state.instance(node).map(|instance| instance.role);
-    if leads && role.is_some_and(|role| role != Role::Voter) {
-        return broken(format!("a {} leads term {}", role.map_or("", Role::as_str), belief.term));
+    if leads && role.is_some_and(|role| role != NodeRole::Voter) {
+        return broken(format!("a {} leads term {}", role.map_or("", NodeRole::as_str), belief.term));
     }
     Ok(())
 }
 
 /// The nodes whose removal has started, and when they lost their vote.
 #[derive(Default)]
-pub struct Leavers(BTreeMap<NodeId, Seen>);
+pub struct RemovalChecker(BTreeMap<NodeId, RemovalObservation>);
 
 #[derive(Default)]
-struct Seen {
+struct RemovalObservation {
     /// The last observed log entry at which it still voted.
     voted: Option<u64>,
     /// The first observed log entry at which it did not vote.
     lost: Option<u64>,
 }
 
-impl Leavers {
+impl RemovalChecker {
     /// Checks the state of one node. Nodes may report in any order.
-    pub fn observe(&mut self, node: NodeId, progress: &Progress) -> Result<(), Broken> {
+    pub fn observe(&mut self, node: NodeId, progress: &MemberProgress) -> Result<(), InvariantError> {
         let Some(index) = progress.applied.map(|applied| applied.index) else { return Ok(()) };
-        let broken = |what: String| Err(Broken::new("membership", format!("on node {node}, {what}")));
+        let broken = |what: String| Err(InvariantError::new("membership", format!("on node {node}, {what}")));
         for leaver in progress.state.instances().filter(|instance| !instance.is_active()) {
             let id = leaver.id;
             let votes = progress.voters.contains(&id);
@@ -72,7 +72,7 @@ impl Leavers {
 
 /// Whether all voters belong to the realm and no removal is unfinished. This must be so when the cluster has settled.
 #[must_use]
-pub fn is_settled(progress: &Progress) -> bool {
+pub fn is_settled(progress: &MemberProgress) -> bool {
     let belongs =
         |voter: &NodeId| progress.state.instance(*voter).is_some_and(|instance| instance.is_active());
     progress.voters.iter().all(belongs) && !progress.state.instances().any(|instance| instance.is_leaving())

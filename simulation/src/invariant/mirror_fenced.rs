@@ -2,16 +2,16 @@
 //! at the index of its fence, with a leader of the fence's term. A term may have two leaders, one after the other, since openraft lets
 //! a higher id take a term over.
 
-use super::Broken;
+use super::InvariantError;
 use passquorum_domain::ports::{Fence, Leadership};
-use passquorum_domain::projections::mirror::{Projection, shows_the_same};
-use passquorum_domain::state::State;
+use passquorum_domain::projections::mirror::{MirrorDocument, shows_the_same};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-const NAME: &str = "mirror-fenced";
+const INVARIANT_NAME: &str = "mirror-fenced";
 /// Replaces the leader when documents are compared, since the state does not contain the leader.
 const ANY_LEADER: NodeId = NodeId(0);
 
@@ -24,11 +24,11 @@ pub struct MirrorWrite {
 
 /// All writes, in the order in which they took effect.
 #[derive(Default)]
-pub struct Fences(Vec<MirrorWrite>);
+pub struct FenceChecker(Vec<MirrorWrite>);
 
-impl Fences {
+impl FenceChecker {
     /// Checks the fence of a write.
-    pub fn observe(&mut self, written: MirrorWrite) -> Result<(), Broken> {
+    pub fn observe(&mut self, written: MirrorWrite) -> Result<(), InvariantError> {
         let now = written.fence;
         let by = written.by;
         let last = self.0.last().map(|last| (last.fence, last.by));
@@ -37,7 +37,7 @@ impl Fences {
             Some((fence, earlier)) if fence >= now => {
                 let what =
                     format!("node {by} wrote under {now} over what node {earlier} wrote under {fence}");
-                Err(Broken::new(NAME, what))
+                Err(InvariantError::new(INVARIANT_NAME, what))
             }
             _ => Ok(()),
         }
@@ -51,14 +51,14 @@ impl Fences {
 
 /// The documents that a correct mirror could have shown.
 #[derive(Default)]
-pub struct Shown {
-    last: Option<(Arc<State>, Blob)>,
+pub struct MirrorModel {
+    last: Option<(Arc<RealmState>, Blob)>,
     /// The documents by log index, without the leader.
     documents: BTreeMap<u64, Blob>,
     leaders: BTreeMap<u64, BTreeSet<NodeId>>,
 }
 
-impl Shown {
+impl MirrorModel {
     /// Records which node another one believes to lead.
     pub fn believe(&mut self, belief: Leadership) {
         if let Some(leader) = belief.leader {
@@ -67,11 +67,16 @@ impl Shown {
     }
 
     /// Records the state that a node has applied or read at an index. Fails if another node had a different one.
-    pub fn observe(&mut self, node: NodeId, index: u64, state: &Arc<State>) -> Result<(), Broken> {
+    pub fn observe(
+        &mut self,
+        node: NodeId,
+        index: u64,
+        state: &Arc<RealmState>,
+    ) -> Result<(), InvariantError> {
         let known = self.last.as_ref().filter(|(last, _)| shows_the_same(last, state));
         let document = match known {
             Some((_, document)) => document.clone(),
-            None => match Projection::of(state, ANY_LEADER) {
+            None => match MirrorDocument::of(state, ANY_LEADER) {
                 Some(projection) => projection.to_document(),
                 None => return Ok(()),
             },
@@ -80,23 +85,24 @@ impl Shown {
         if *self.documents.entry(index).or_insert_with(|| document.clone()) == document {
             return Ok(());
         }
-        Err(Broken::new(
-            NAME,
+        Err(InvariantError::new(
+            INVARIANT_NAME,
             format!("node {node} has another document for index {index} than an earlier node"),
         ))
     }
 
     /// Checks that a document shows a state that existed, and its leader.
-    pub fn judge(&self, written: &MirrorWrite) -> Result<(), Broken> {
+    pub fn judge(&self, written: &MirrorWrite) -> Result<(), InvariantError> {
         let MirrorWrite { by, fence, document } = written;
-        let broken = |what: &str| Broken::new(NAME, format!("node {by} wrote under {fence} {what}"));
-        let shown: Projection = serde_json::from_slice(document.as_bytes())
+        let broken =
+            |what: &str| InvariantError::new(INVARIANT_NAME, format!("node {by} wrote under {fence} {what}"));
+        let shown: MirrorDocument = serde_json::from_slice(document.as_bytes())
             .map_err(|error| broken(&format!("no document: {error}")))?;
         let leaders = self.leaders.get(&fence.term);
         if !leaders.is_some_and(|leaders| leaders.contains(by)) || shown.leader != *by {
             return Err(broken(&format!("as the leader, but the leaders were {leaders:?}")));
         }
-        let shown = Projection { leader: ANY_LEADER, ..shown }.to_document();
+        let shown = MirrorDocument { leader: ANY_LEADER, ..shown }.to_document();
         match self.documents.get(&fence.index) {
             Some(there_was) if *there_was == shown => Ok(()),
             _ => Err(broken("a state that never existed")),

@@ -1,26 +1,26 @@
 //! Invariant: a node sends a change to the directory only under a ticket that the cluster opened for this node and user. Each ticket
 //! is opened once and allows one change.
 
-use super::Broken;
-use crate::ledger::{Evidence, Fact};
+use super::InvariantError;
+use crate::fact_log::{Fact, InvariantInput};
 use passquorum_domain::types::ids::TicketId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Checks a run. Returns the ticket of each change, by the place of its [`Fact::Sent`].
-pub fn check(evidence: &Evidence) -> Result<BTreeMap<usize, TicketId>, Broken> {
-    let broken = |what: String| Broken::new("one-change-per-ticket", what);
+/// Checks a run. Returns the ticket of each change, by the place of its [`Fact::ChangeSent`].
+pub fn check(evidence: &InvariantInput) -> Result<BTreeMap<usize, TicketId>, InvariantError> {
+    let broken = |what: String| InvariantError::new("one-change-per-ticket", what);
     let mut opened = BTreeSet::new();
     let mut open = BTreeMap::new();
     let mut tickets = BTreeMap::new();
     for (place, fact) in evidence.facts.iter().enumerate() {
         match fact {
-            Fact::Opened(node, ticket, subject, _) => {
+            Fact::TicketOpened(node, ticket, subject, _) => {
                 if !opened.insert(*ticket) {
                     return Err(broken(format!("ticket {ticket} was opened twice")));
                 }
                 open.insert((*node, *subject), *ticket);
             }
-            Fact::Sent(node, guid) => {
+            Fact::ChangeSent(node, guid) => {
                 let subject = evidence.subjects.get(guid);
                 let ticket = subject.and_then(|subject| open.remove(&(*node, *subject)));
                 let without = || broken(format!("node {node} changed {guid} without a ticket of its own"));

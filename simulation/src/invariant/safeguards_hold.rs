@@ -1,17 +1,17 @@
 //! Invariant: what the realm has confirmed with a command of feature level 8 holds at every node from then on. Each trial is a sequence
 //! of commands about a user of its own, so the right answers are known in advance.
 
+use passquorum_domain::authentication::email_code::{EmailCode, NewEmailCode};
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::authentication::mail_code::{MailCode, NewMailCode};
-use passquorum_domain::authentication::method_attempt::{AttemptPlace, GuessableMethod, MethodAttempt};
+use passquorum_domain::authentication::method_attempt::{AttemptOrigin, GuessableMethod, MethodAttempt};
 use passquorum_domain::authentication::passcode::{LinkTerms, NewLink};
 use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark};
 use passquorum_domain::authentication::session::{CookieId, SessionId, StoredCookie};
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::outcome::{Outcome, Rejection};
+use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{AttemptId, ConnectionId, ExchangeId, KeyedHash, PolicyId};
 use passquorum_domain::types::sealed::Sealed;
@@ -21,44 +21,44 @@ use rand::rngs::SmallRng;
 use serde_json::json;
 use uuid::Uuid;
 
-const POLICY: PolicyId = PolicyId(Uuid::from_u128(0x5afe));
+const POLICY_ID: PolicyId = PolicyId(Uuid::from_u128(0x5afe));
 /// The lowest that a policy may set.
 const MAX_FAILURES: u32 = 10;
 /// Longer than any clock is wrong.
-const LIFE: Span = Span::hours(2);
+const RECORD_TTL: Span = Span::hours(2);
 const RADIUS_SERVER: &str = "radius.sim.example:1812";
-const PASSWORD: PasswordDate = PasswordDate { set: None };
+const PASSWORD_DATE: PasswordDate = PasswordDate { set: None };
 
-pub struct Trial {
+pub struct SafeguardScenario {
     pub promise: &'static str,
-    pub steps: Vec<TrialStep>,
+    pub steps: Vec<ScenarioStep>,
 }
 
 /// A step, with the test of its result.
-pub enum TrialStep {
-    Send(Box<Action>, fn(&Outcome) -> bool),
+pub enum ScenarioStep {
+    Send(Box<Action>, fn(&CommandOutcome) -> bool),
     /// A linearizable read.
-    Read(Box<dyn Fn(&State) -> bool + Send>),
+    Read(Box<dyn Fn(&RealmState) -> bool + Send>),
 }
 
-fn accepted(action: Action) -> TrialStep {
-    TrialStep::Send(Box::new(action), Result::is_ok)
+fn accepted(action: Action) -> ScenarioStep {
+    ScenarioStep::Send(Box::new(action), Result::is_ok)
 }
 
-fn invalid(action: Action) -> TrialStep {
-    TrialStep::Send(Box::new(action), |outcome| *outcome == Err(Rejection::TokenInvalid))
+fn invalid(action: Action) -> ScenarioStep {
+    ScenarioStep::Send(Box::new(action), |outcome| *outcome == Err(Rejection::TokenInvalid))
 }
 
-fn shown(is_right: impl Fn(&State) -> bool + Send + 'static) -> TrialStep {
-    TrialStep::Read(Box::new(is_right))
+fn shown(is_right: impl Fn(&RealmState) -> bool + Send + 'static) -> ScenarioStep {
+    ScenarioStep::Read(Box::new(is_right))
 }
 
 /// Adds the settings on which the trials rely.
 #[must_use]
 pub fn configured(mut config: RealmConfig) -> RealmConfig {
-    config.policies.retain(|policy| policy.id != POLICY);
+    config.policies.retain(|policy| policy.id != POLICY_ID);
     if let Some(mut policy) = config.policies.first().cloned() {
-        (policy.id, policy.name) = (POLICY, "Safeguarded".to_owned());
+        (policy.id, policy.name) = (POLICY_ID, "Safeguarded".to_owned());
         policy.workflows.clear();
         policy.lockout.threshold = MAX_FAILURES + 1;
         policy.safeguards.separate_counters = true;
@@ -73,10 +73,10 @@ pub fn configured(mut config: RealmConfig) -> RealmConfig {
 }
 
 /// Any trial about a user who has had none.
-pub fn of_new_user(rng: &mut SmallRng, now: Timestamp) -> Trial {
+pub fn of_new_user(rng: &mut SmallRng, now: Timestamp) -> SafeguardScenario {
     let subject = KeyedHash(rng.r#gen());
     let secret = KeyedHash(rng.r#gen());
-    let until = now.plus(LIFE);
+    let until = now.plus(RECORD_TTL);
     match rng.gen_range(0..6) {
         0 | 1 => guesses(rng, subject),
         2 => passcode(rng, subject, secret, until),
@@ -86,7 +86,7 @@ pub fn of_new_user(rng: &mut SmallRng, now: Timestamp) -> Trial {
     }
 }
 
-fn guesses(rng: &mut SmallRng, subject: KeyedHash) -> Trial {
+fn guesses(rng: &mut SmallRng, subject: KeyedHash) -> SafeguardScenario {
     use GuessableMethod::{App, Questions};
     let own = KeyedHash(rng.r#gen());
     let mut attempt = |method, browser| {
@@ -94,8 +94,8 @@ fn guesses(rng: &mut SmallRng, subject: KeyedHash) -> Trial {
             id: AttemptId(Uuid::from_u128(rng.r#gen())),
             subject,
             counter: subject,
-            policy: Some(POLICY),
-            place: AttemptPlace::SelfService,
+            policy: Some(POLICY_ID),
+            place: AttemptOrigin::SelfService,
             method: Some(method),
             dialogue: KeyedHash(rng.r#gen()),
             browser,
@@ -104,7 +104,7 @@ fn guesses(rng: &mut SmallRng, subject: KeyedHash) -> Trial {
     };
     let first = attempt(Questions, None);
     let mut count = |method, browser| Action::CountMethodAttempt(attempt(method, browser));
-    let is_off = |outcome: &Outcome| *outcome == Err(Rejection::MethodOff);
+    let is_off = |outcome: &CommandOutcome| *outcome == Err(Rejection::MethodOff);
     let mut steps = vec![
         accepted(Action::RememberBrowser { subject, browser: own, methods: [Questions].into() }),
         accepted(Action::CountMethodAttempt(first.clone())),
@@ -112,23 +112,31 @@ fn guesses(rng: &mut SmallRng, subject: KeyedHash) -> Trial {
     ];
     steps.extend((1..MAX_FAILURES).map(|_| accepted(count(Questions, None))));
     steps.extend([
-        TrialStep::Send(Box::new(count(Questions, None)), is_off),
+        ScenarioStep::Send(Box::new(count(Questions, None)), is_off),
         accepted(count(App, None)),
-        TrialStep::Send(Box::new(count(App, Some(own))), |outcome| {
+        ScenarioStep::Send(Box::new(count(App, Some(own))), |outcome| {
             matches!(outcome, Err(Rejection::Locked { .. }))
         }),
         accepted(count(Questions, Some(own))),
         accepted(Action::RevokeProofs { subject, by: None }),
-        TrialStep::Send(Box::new(count(Questions, Some(own))), is_off),
+        ScenarioStep::Send(Box::new(count(Questions, Some(own))), is_off),
     ]);
-    Trial { promise: "guesses stop strangers, and not a browser that is known for the method", steps }
+    SafeguardScenario {
+        promise: "guesses stop strangers, and not a browser that is known for the method",
+        steps,
+    }
 }
 
-fn passcode(rng: &mut SmallRng, subject: KeyedHash, secret: KeyedHash, until: Timestamp) -> Trial {
+fn passcode(
+    rng: &mut SmallRng,
+    subject: KeyedHash,
+    secret: KeyedHash,
+    until: Timestamp,
+) -> SafeguardScenario {
     let terms = LinkTerms { connection: ConnectionId(Uuid::nil()), from: Timestamp(0) };
-    let link = NewLink { subject, secret, terms, until, password: PASSWORD, mail: None };
+    let link = NewLink { subject, secret, terms, until, password: PASSWORD_DATE, mail: None };
     let issue = match rng.r#gen() {
-        true => Action::IssuePasscode { subject, secret, life: LIFE, password: PASSWORD },
+        true => Action::IssuePasscode { subject, secret, life: RECORD_TTL, password: PASSWORD_DATE },
         false => Action::IssueFirstPasswordLink(Box::new(link)),
     };
     let spend = Action::SpendPasscode { subject, secret };
@@ -138,13 +146,17 @@ fn passcode(rng: &mut SmallRng, subject: KeyedHash, secret: KeyedHash, until: Ti
         _ => spend.clone(),
     };
     let steps = vec![accepted(issue), accepted(end), invalid(spend)];
-    Trial { promise: "a passcode or link works until it is used, withdrawn or revoked", steps }
+    SafeguardScenario { promise: "a passcode or link works until it is used, withdrawn or revoked", steps }
 }
 
-fn after_proof(subject: KeyedHash, secret: KeyedHash) -> Trial {
-    let code = |secret| Box::new(NewMailCode { subject, secret, life: MailCode::MOST_LIFE, mail: None });
-    let message =
-        |id, kind| Action::BeginExchange { subject, id: ExchangeId(Uuid::from_u128(id)), kind, life: LIFE };
+fn after_proof(subject: KeyedHash, secret: KeyedHash) -> SafeguardScenario {
+    let code = |secret| Box::new(NewEmailCode { subject, secret, life: EmailCode::MAX_LIFETIME, mail: None });
+    let message = |id, kind| Action::BeginExchange {
+        subject,
+        id: ExchangeId(Uuid::from_u128(id)),
+        kind,
+        life: RECORD_TTL,
+    };
     let steps = vec![
         accepted(Action::SendMailCodeAfterProof(code(secret))),
         accepted(Action::SendMailCode(code(subject))),
@@ -154,14 +166,15 @@ fn after_proof(subject: KeyedHash, secret: KeyedHash) -> Trial {
         accepted(message(1, ExchangeKind::Message)),
         accepted(message(2, ExchangeKind::MessageAfterProof)),
     ];
-    Trial { promise: "a stranger neither replaces nor delays what is sent after a proof", steps }
+    SafeguardScenario { promise: "a stranger neither replaces nor delays what is sent after a proof", steps }
 }
 
-fn sessions(rng: &mut SmallRng, subject: KeyedHash, until: Timestamp) -> Trial {
+fn sessions(rng: &mut SmallRng, subject: KeyedHash, until: Timestamp) -> SafeguardScenario {
     let id = CookieId(rng.r#gen());
     let run = SessionId(KeyedHash(rng.r#gen()));
     let cookie = StoredCookie { content: Sealed(Blob::from(subject.0.to_vec())), until };
-    let is_revoked = move |state: &State, run| state.revocation(subject).ends(RevocationMark::default(), run);
+    let is_revoked =
+        move |state: &RealmState, run| state.revocation(subject).ends(RevocationMark::default(), run);
     let steps = vec![
         accepted(Action::StoreCookie { id, cookie: cookie.clone() }),
         accepted(Action::RevokeProofs { subject, by: Some(run) }),
@@ -169,10 +182,10 @@ fn sessions(rng: &mut SmallRng, subject: KeyedHash, until: Timestamp) -> Trial {
         accepted(Action::FinishRun { run, until }),
         shown(move |state| state.has_ended(run) && state.stored_cookie(id) == Some(&cookie)),
     ];
-    Trial { promise: "every node knows stored cookies, revocations and finished runs", steps }
+    SafeguardScenario { promise: "every node knows stored cookies, revocations and finished runs", steps }
 }
 
-fn right_attempt(source: KeyedHash) -> Trial {
+fn right_attempt(source: KeyedHash) -> SafeguardScenario {
     let target = AttemptTarget::Source(source);
     let [right, wrong] = [1, 2].map(|id| AttemptId(Uuid::from_u128(id)));
     let steps = vec![
@@ -182,25 +195,25 @@ fn right_attempt(source: KeyedHash) -> Trial {
         // A clock that is minutes ahead may end the counter's period.
         shown(move |state| state.counter(target).is_none_or(|counter| counter.undecided == [wrong].into())),
     ];
-    Trial { promise: "only the right attempt of an address is taken back", steps }
+    SafeguardScenario { promise: "only the right attempt of an address is taken back", steps }
 }
 
 /// The trial of the one RADIUS server. A clerk may remove that server from the configuration at any time.
 #[must_use]
-pub fn of_radius_server() -> Trial {
+pub fn of_radius_server() -> SafeguardScenario {
     let note = |(address, fails_open)| {
         let action = Box::new(Action::NoteRadiusServer { address, fails_open });
         let is_removed =
-            |state: &State| state.config().is_some_and(|config| config.general.factors.radius.is_none());
+            |state: &RealmState| state.config().is_some_and(|config| config.general.factors.radius.is_none());
         [
-            TrialStep::Send(action, |outcome| matches!(outcome, Ok(_) | Err(Rejection::NotFound))),
+            ScenarioStep::Send(action, |outcome| matches!(outcome, Ok(_) | Err(Rejection::NotFound))),
             shown(move |state| is_removed(state) || state.failing_open().next().is_some() == fails_open),
         ]
     };
     let notes = [true, false, true]
         .into_iter()
         .filter_map(|fails_open| Some((RADIUS_SERVER.parse().ok()?, fails_open)));
-    Trial {
+    SafeguardScenario {
         promise: "every node knows whether a RADIUS server fails open",
         steps: notes.flat_map(note).collect(),
     }

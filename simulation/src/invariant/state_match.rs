@@ -1,34 +1,38 @@
 //! Invariant: all nodes have the same entry at a log index (log matching), and the same state after they applied it (Raft, section
 //! 5.4: state machine safety).
 
-use super::Broken;
-use passquorum_domain::state::State;
+use super::InvariantError;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::{Applied, Progress};
+use passquorum_raft::{AppliedLogId, MemberProgress};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// At every index that is a multiple of this, whole states are compared. At the others only digests are.
-const IN_FULL: u64 = 64;
+const FULL_COMPARE_INTERVAL: u64 = 64;
 
-struct Passed {
+struct StateObservation {
     leader: (u64, NodeId),
     digest: u64,
-    state: Option<Arc<State>>,
+    state: Option<Arc<RealmState>>,
     by: NodeId,
 }
 
 /// The first observation at each index.
 #[derive(Default)]
-pub struct States(BTreeMap<u64, Passed>);
+pub struct StateMatchChecker(BTreeMap<u64, StateObservation>);
 
-impl States {
+impl StateMatchChecker {
     /// Checks the state of one node. Returns its index and digest.
-    pub fn observe(&mut self, node: NodeId, progress: &Progress) -> Result<Option<(u64, u64)>, Broken> {
-        let Some(Applied { term, leader, index }) = progress.applied else { return Ok(None) };
+    pub fn observe(
+        &mut self,
+        node: NodeId,
+        progress: &MemberProgress,
+    ) -> Result<Option<(u64, u64)>, InvariantError> {
+        let Some(AppliedLogId { term, leader, index }) = progress.applied else { return Ok(None) };
         let digest = digest(progress);
-        let in_full = index.is_multiple_of(IN_FULL);
-        let first = self.0.entry(index).or_insert_with(|| Passed {
+        let in_full = index.is_multiple_of(FULL_COMPARE_INTERVAL);
+        let first = self.0.entry(index).or_insert_with(|| StateObservation {
             leader: (term, leader),
             digest,
             state: in_full.then(|| Arc::clone(&progress.state)),
@@ -36,7 +40,7 @@ impl States {
         });
         let broken = |what: &str| {
             let what = format!("at index {index}, nodes {} and {node} have different {what}", first.by);
-            Broken::new("state-match", what)
+            InvariantError::new("state-match", what)
         };
         if first.leader != (term, leader) {
             return Err(broken("entries"));
@@ -50,7 +54,7 @@ impl States {
 
 /// A digest of the totals and the membership. Every change shows in the totals, which include the head of the audit chain. FNV-1a
 /// gives the same digest in every run.
-fn digest(progress: &Progress) -> u64 {
+fn digest(progress: &MemberProgress) -> u64 {
     let totals = progress.state.totals();
     let numbers = [
         totals.last_node,

@@ -1,13 +1,13 @@
 //! Tests of the checker for linearizability: small histories with a known verdict, and random ones compared with a brute-force search.
 
-use passquorum_simulation::history::{self, Answer, Condition, Op, Operation};
-use passquorum_simulation::judge::{Refused, judge};
+use passquorum_simulation::history::{self, ClientOperation, LabelOp, OpResponse, WriteCondition};
+use passquorum_simulation::history_checker::{HistoryCheckError, judge};
 use passquorum_simulation::linearizable::{self, LinearizabilityError};
-use passquorum_simulation::model::{Known, Step};
+use passquorum_simulation::model::{LabelModel, ModelStep};
 use rand::rngs::SmallRng;
 use rand::{Rng as _, SeedableRng as _};
 
-fn parse(lines: &str) -> Vec<Operation> {
+fn parse(lines: &str) -> Vec<ClientOperation> {
     history::read(lines.as_bytes()).unwrap()
 }
 
@@ -48,7 +48,7 @@ fn accepted(lines: &[String]) {
 #[track_caller]
 fn refused(lines: &[String]) {
     let verdict = judge(&parse(&lines.join("\n")));
-    assert!(verdict.as_ref().is_err_and(Refused::is_verdict), "{verdict:?}");
+    assert!(verdict.as_ref().is_err_and(HistoryCheckError::is_verdict), "{verdict:?}");
 }
 
 #[test]
@@ -154,7 +154,7 @@ fn operations_survive_the_file() {
 }
 
 /// A small history. The answers come from a real order, but one of them may be falsified.
-fn random(rng: &mut SmallRng) -> Vec<Operation> {
+fn random(rng: &mut SmallRng) -> Vec<ClientOperation> {
     let mut history = Vec::new();
     let mut label: Option<(String, u64)> = None;
     let mut revision: u64 = 0;
@@ -165,17 +165,17 @@ fn random(rng: &mut SmallRng) -> Vec<Operation> {
         let returned = at + rng.gen_range(0..30);
         let key = "k".to_owned();
         let condition = match rng.gen_range(0..4) {
-            0 => Condition::Absent,
-            1 => Condition::Revision(rng.gen_range(0..4)),
-            _ => Condition::Always,
+            0 => WriteCondition::Absent,
+            1 => WriteCondition::Revision(rng.gen_range(0..4)),
+            _ => WriteCondition::Always,
         };
         let now = label.as_ref().map(|(_, revision)| *revision);
         let holds = match condition {
-            Condition::Always => true,
-            Condition::Absent => now.is_none(),
-            Condition::Revision(wanted) => now == Some(wanted),
+            WriteCondition::Always => true,
+            WriteCondition::Absent => now.is_none(),
+            WriteCondition::Revision(wanted) => now == Some(wanted),
         };
-        let told = history::Present { revision: rng.gen_bool(0.7).then_some(now) };
+        let told = history::CurrentRevision { revision: rng.gen_bool(0.7).then_some(now) };
         let (op, result) = match rng.gen_range(0..5) {
             0 | 1 => {
                 let value = format!("v{}", rng.gen_range(0..3));
@@ -186,36 +186,38 @@ fn random(rng: &mut SmallRng) -> Vec<Operation> {
                 } else {
                     history::PutOutcome::Refused(told)
                 };
-                (Op::Put { key, value, condition }, Answer::Put(result))
+                (LabelOp::Put { key, value, condition }, OpResponse::Put(result))
             }
             2 => {
                 let result = if holds && label.is_some() {
                     revision += 1;
                     label = None;
-                    history::Deleted::Ok(())
+                    history::DeleteOutcome::Ok(())
                 } else {
-                    history::Deleted::Refused(told)
+                    history::DeleteOutcome::Refused(told)
                 };
-                (Op::Delete { key, condition }, Answer::Delete(result))
+                (LabelOp::Delete { key, condition }, OpResponse::Delete(result))
             }
             _ => {
                 let (value, revision) = label.clone().unzip();
-                (Op::Get { key }, Answer::Get { value, revision })
+                (LabelOp::Get { key }, OpResponse::Get { value, revision })
             }
         };
         let known = rng.gen_bool(0.7);
         let (returned, result) = if known { (Some(returned), Some(result)) } else { (None, None) };
-        history.push(Operation { client: 1, invoked, returned, op, result });
+        history.push(ClientOperation { client: 1, invoked, returned, op, result });
     }
     if rng.gen_bool(0.6) {
         let falsified = rng.gen_range(0..history.len());
         match &mut history[falsified].result {
-            Some(Answer::Get { value: Some(value), .. }) => *value = "v1".to_owned(),
-            Some(Answer::Get { value, revision }) => {
+            Some(OpResponse::Get { value: Some(value), .. }) => *value = "v1".to_owned(),
+            Some(OpResponse::Get { value, revision }) => {
                 (*value, *revision) = (Some("v2".to_owned()), Some(2));
             }
-            Some(Answer::Put(history::PutOutcome::Ok { revision })) => *revision += 1,
-            Some(result @ Answer::Delete(_)) => *result = Answer::Delete(history::Deleted::Ok(())),
+            Some(OpResponse::Put(history::PutOutcome::Ok { revision })) => *revision += 1,
+            Some(result @ OpResponse::Delete(_)) => {
+                *result = OpResponse::Delete(history::DeleteOutcome::Ok(()))
+            }
             _ => {}
         }
     }
@@ -223,7 +225,7 @@ fn random(rng: &mut SmallRng) -> Vec<Operation> {
 }
 
 /// Tries every order with every choice of unknown operations.
-fn brute(left: &[(&Operation, Step)], label: Known) -> bool {
+fn brute(left: &[(&ClientOperation, ModelStep)], label: LabelModel) -> bool {
     if left.iter().all(|(_, step)| step.is_unknown()) {
         return true;
     }
@@ -242,8 +244,9 @@ fn random_histories_are_judged_as_by_brute_force() {
     for seed in 0..4_000 {
         let history = random(&mut SmallRng::seed_from_u64(seed));
         let mut number = |value: &str| value.bytes().map(u32::from).sum();
-        let steps: Vec<_> = history.iter().filter_map(|o| Some((o, Step::of(o, &mut number)?))).collect();
-        let expected = brute(&steps, Known::default());
+        let steps: Vec<_> =
+            history.iter().filter_map(|o| Some((o, ModelStep::of(o, &mut number)?))).collect();
+        let expected = brute(&steps, LabelModel::default());
         *(if expected { &mut yes } else { &mut no }) += 1;
         assert_eq!(linearizable::check(&history).is_ok(), expected, "seed {seed}: {history:#?}");
     }
@@ -251,7 +254,7 @@ fn random_histories_are_judged_as_by_brute_force() {
 }
 
 /// Many operations on one label. A tenth of them have an unknown outcome.
-fn long(operations: u64) -> Vec<Operation> {
+fn long(operations: u64) -> Vec<ClientOperation> {
     let mut rng = SmallRng::seed_from_u64(5);
     let mut label: Option<(String, u64)> = None;
     let mut revision: u64 = 0;
@@ -270,22 +273,25 @@ fn long(operations: u64) -> Vec<Operation> {
                     label = Some((value.clone(), revision));
                 }
                 let written = history::PutOutcome::Ok { revision };
-                (Op::Put { key, value, condition: Condition::Always }, Answer::Put(written))
+                (LabelOp::Put { key, value, condition: WriteCondition::Always }, OpResponse::Put(written))
             }
             5 if label.is_some() => {
                 if !unknown || rng.r#gen() {
                     revision += 1;
                     label = None;
                 }
-                (Op::Delete { key, condition: Condition::Always }, Answer::Delete(history::Deleted::Ok(())))
+                (
+                    LabelOp::Delete { key, condition: WriteCondition::Always },
+                    OpResponse::Delete(history::DeleteOutcome::Ok(())),
+                )
             }
             _ => {
                 let (value, revision) = label.clone().unzip();
-                (Op::Get { key }, Answer::Get { value, revision })
+                (LabelOp::Get { key }, OpResponse::Get { value, revision })
             }
         };
         let (returned, result) = if unknown { (None, None) } else { (Some(returned), Some(result)) };
-        history.push(Operation { client: 1, invoked, returned, op, result });
+        history.push(ClientOperation { client: 1, invoked, returned, op, result });
     }
     history
 }
@@ -294,8 +300,10 @@ fn long(operations: u64) -> Vec<Operation> {
 fn thousands_of_operations_on_one_label_are_decided() {
     let mut history = long(1_500);
     assert_eq!(linearizable::check(&history), Ok(()));
-    let stale =
-        history.iter().rposition(|o| matches!(o.result, Some(Answer::Get { value: Some(_), .. }))).unwrap();
-    history[stale].result = Some(Answer::Get { value: Some("v1".to_owned()), revision: Some(1) });
-    assert!(matches!(linearizable::check(&history), Err(LinearizabilityError::No { .. })));
+    let stale = history
+        .iter()
+        .rposition(|o| matches!(o.result, Some(OpResponse::Get { value: Some(_), .. })))
+        .unwrap();
+    history[stale].result = Some(OpResponse::Get { value: Some("v1".to_owned()), revision: Some(1) });
+    assert!(matches!(linearizable::check(&history), Err(LinearizabilityError::NotLinearizable { .. })));
 }

@@ -1,15 +1,17 @@
 //! Tests of the simulated directory: the conformance suite of all directories, and lost requests and answers.
 
-use passquorum_ad_sync::conformance::{self, Fixture, KnownUser};
+use passquorum_ad_sync::conformance::{self, DirectoryFixture, FixtureUser};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::{
     DistinguishedName, DomainPasswordRules, LoginName, ObjectGuid, RulesSource, UserRef,
 };
-use passquorum_domain::ports::{Clock, Directory as _, DirectoryReason, ResetOptions, Retry};
+use passquorum_domain::ports::{Clock, Directory as _, DirectoryErrorKind, ResetOptions, RetrySafety};
 use passquorum_domain::types::ids::{ConnectionId, NodeId};
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_simulation::directory::{Climate, Domain, Rules, SimulatedController, User};
-use passquorum_simulation::ledger::{Change, Fact, Ledger};
+use passquorum_simulation::directory::{
+    FaultRates, SimulatedAccount, SimulatedController, SimulatedDomain, SimulatedDomainPolicy,
+};
+use passquorum_simulation::fact_log::{AppliedChange, Fact, FactLog};
 use rand::SeedableRng as _;
 use rand::rngs::SmallRng;
 use std::collections::BTreeMap;
@@ -38,12 +40,16 @@ fn person(account: &str) -> DistinguishedName {
     dn(&format!("CN={account},OU=People,DC=sim,DC=example"))
 }
 
-fn domain() -> Domain {
+fn domain() -> SimulatedDomain {
     let names = ["alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi", "ivan"];
     let mut users = BTreeMap::new();
     for (number, name) in (1_u8..).zip(names) {
-        let mut user =
-            User::new(name, person(name), group("Domain Users"), &format!("Start-Passw0rd-{number}"));
+        let mut user = SimulatedAccount::new(
+            name,
+            person(name),
+            group("Domain Users"),
+            &format!("Start-Passw0rd-{number}"),
+        );
         match name {
             "erin" => user.pso = Some((dn("CN=Strict,DC=sim,DC=example"), 16)),
             "frank" | "grace" => user.mail = "shared@sim.example".to_owned(),
@@ -59,12 +65,17 @@ fn domain() -> Domain {
         (group("Staff"), vec![person("carol")]),
         (group("Admins"), Vec::new()),
     ]);
-    let rules = Rules { min_length: 8, history: 5, lockout_threshold: 5, lockout_duration: Span::minutes(5) };
-    Domain { rules, users, groups, found_by: BTreeMap::new(), computers: BTreeMap::new() }
+    let rules = SimulatedDomainPolicy {
+        min_length: 8,
+        history: 5,
+        lockout_threshold: 5,
+        lockout_duration: Span::minutes(5),
+    };
+    SimulatedDomain { rules, users, groups, found_by: BTreeMap::new(), computers: BTreeMap::new() }
 }
 
-fn controller(climate: Climate) -> (Arc<SimulatedController>, Arc<Ledger>) {
-    let ledger = Arc::new(Ledger::default());
+fn controller(climate: FaultRates) -> (Arc<SimulatedController>, Arc<FactLog>) {
+    let ledger = Arc::new(FactLog::default());
     let rng = SmallRng::seed_from_u64(1);
     let controller =
         SimulatedController::new(domain(), climate, rng, Arc::new(FixedClock), Arc::clone(&ledger), false);
@@ -77,7 +88,7 @@ fn password(text: &str) -> Password {
 
 #[tokio::test]
 async fn the_simulated_directory_conforms() {
-    let known = |account: &str, number: u8| KnownUser {
+    let known = |account: &str, number: u8| FixtureUser {
         account: account.to_owned(),
         upn: format!("{account}@sim.example"),
         mail: format!("{account}@sim.example"),
@@ -90,7 +101,7 @@ async fn the_simulated_directory_conforms() {
         history: 5,
         further: Vec::new(),
     };
-    let fixture = Fixture {
+    let fixture = DirectoryFixture {
         ordinary: known("alice", 1),
         changing: known("dave", 4),
         lockable: known("bob", 2),
@@ -110,7 +121,7 @@ async fn the_simulated_directory_conforms() {
         listed: None,
         profile_bytes: 6000,
     };
-    let (controller, _) = controller(Climate::CALM);
+    let (controller, _) = controller(FaultRates::NONE);
     let skipped = conformance::verify(&controller.seen_by(NODE, CONNECTION), &fixture).await.unwrap();
     assert_eq!(skipped, ["history of resets", "minimum age"]);
 }
@@ -119,7 +130,7 @@ fn alice() -> UserRef {
     UserRef { connection: CONNECTION, guid: ObjectGuid([101; 16]), dc: String::new() }
 }
 
-async fn reset(controller: &Arc<SimulatedController>) -> Result<(), (DirectoryReason, Retry)> {
+async fn reset(controller: &Arc<SimulatedController>) -> Result<(), (DirectoryErrorKind, RetrySafety)> {
     let options = ResetOptions { unlock: true, must_change: false };
     let new = password("Garden-Ladder-1");
     let directory = controller.seen_by(NODE, CONNECTION);
@@ -129,25 +140,25 @@ async fn reset(controller: &Arc<SimulatedController>) -> Result<(), (DirectoryRe
 
 #[tokio::test(start_paused = true)]
 async fn an_answer_that_is_lost_leaves_the_change_made_and_the_outcome_unknown() {
-    let (controller, ledger) = controller(Climate { lost_answer: 1.0, ..Climate::CALM });
-    assert_eq!(reset(&controller).await, Err((DirectoryReason::NoAnswer, Retry::Unknown)));
-    let change = Change::Reset("Garden-Ladder-1".to_owned());
+    let (controller, ledger) = controller(FaultRates { lost_answer: 1.0, ..FaultRates::NONE });
+    assert_eq!(reset(&controller).await, Err((DirectoryErrorKind::NoResponse, RetrySafety::Unknown)));
+    let change = AppliedChange::Reset("Garden-Ladder-1".to_owned());
     let guid = ObjectGuid([101; 16]);
-    assert_eq!(ledger.facts(), [Fact::Sent(NODE, guid), Fact::Made(0, guid, change)]);
+    assert_eq!(ledger.facts(), [Fact::ChangeSent(NODE, guid), Fact::ChangeApplied(0, guid, change)]);
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_request_that_is_lost_changes_nothing_and_the_outcome_is_unknown() {
-    let (controller, ledger) = controller(Climate { lost_request: 1.0, ..Climate::CALM });
-    assert_eq!(reset(&controller).await, Err((DirectoryReason::NoAnswer, Retry::Unknown)));
+    let (controller, ledger) = controller(FaultRates { lost_request: 1.0, ..FaultRates::NONE });
+    assert_eq!(reset(&controller).await, Err((DirectoryErrorKind::NoResponse, RetrySafety::Unknown)));
     assert_eq!(ledger.facts(), []);
     let found = controller.seen_by(NODE, CONNECTION).find(&LoginName::parse("alice").unwrap()).await;
-    assert_eq!(found.unwrap_err().reason, DirectoryReason::Unreachable, "a read changes nothing");
+    assert_eq!(found.unwrap_err().reason, DirectoryErrorKind::Unreachable, "a read changes nothing");
 }
 
 #[tokio::test(start_paused = true)]
 async fn a_request_arrives_though_its_sender_is_gone() {
-    let (controller, ledger) = controller(Climate { slow: 1.0, ..Climate::CALM });
+    let (controller, ledger) = controller(FaultRates { slow: 1.0, ..FaultRates::NONE });
     {
         let sent = reset(&controller);
         tokio::pin!(sent);
@@ -155,12 +166,12 @@ async fn a_request_arrives_though_its_sender_is_gone() {
     }
     assert_eq!(ledger.facts().len(), 1, "under way");
     controller.calm();
-    assert!(matches!(ledger.facts().as_slice(), [Fact::Sent(..), Fact::Made(0, ..)]));
+    assert!(matches!(ledger.facts().as_slice(), [Fact::ChangeSent(..), Fact::ChangeApplied(0, ..)]));
 }
 
 #[tokio::test]
 async fn an_outage_is_known_to_change_nothing() {
-    let (controller, ledger) = controller(Climate { outage: 1.0, ..Climate::CALM });
-    assert_eq!(reset(&controller).await, Err((DirectoryReason::Unreachable, Retry::Safe)));
+    let (controller, ledger) = controller(FaultRates { outage: 1.0, ..FaultRates::NONE });
+    assert_eq!(reset(&controller).await, Err((DirectoryErrorKind::Unreachable, RetrySafety::Safe)));
     assert_eq!(ledger.facts(), []);
 }

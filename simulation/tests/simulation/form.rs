@@ -1,6 +1,6 @@
 //! How simulated users read the forms of a page.
 
-use passquorum_simulation::people::form::Page;
+use passquorum_simulation::users::form::ParsedPage;
 
 #[test]
 fn a_form_is_read_with_labels_hidden_fields_and_choices() {
@@ -9,7 +9,7 @@ fn a_form_is_read_with_labels_hidden_fields_and_choices() {
         <input type=\"password\" id=\"answer-0\" name=\"answer-0\" required>\
         <select id=\"q\" name=\"q\" required><option value=\"\">Please choose</option>\
         <option value=\"one\">One</option><option value=\"two\" selected>Two</option></select></form>";
-    let page = Page { status: 200, html: html.to_owned() };
+    let page = ParsedPage { status: 200, html: html.to_owned() };
     assert_eq!(page.heading(), "Hello");
     let mut form = page.form().unwrap();
     assert_eq!(form.action, "/x");
@@ -27,7 +27,7 @@ fn a_form_is_read_with_labels_hidden_fields_and_choices() {
 fn of_several_forms_the_one_is_found_that_goes_to_an_address() {
     let html = "<form method=\"post\" action=\"/out\"><input name=\"a\"></form>\
         <form method=\"post\" action=\"/find/it\"><input name=\"guid\" value=\"7\"></form>";
-    let page = Page { status: 200, html: html.to_owned() };
+    let page = ParsedPage { status: 200, html: html.to_owned() };
     assert_eq!(page.form().unwrap().action, "/out");
     let found = page.form_to("/find").unwrap();
     assert_eq!((&*found.action, found.value("guid")), ("/find/it", Some("7")));

@@ -1,25 +1,25 @@
 //! The invariant on claims to send an email.
 
-use passquorum_domain::mail::MailClaim;
-use passquorum_domain::state::State;
-use passquorum_domain::types::ids::MailId;
+use passquorum_domain::email::EmailClaim;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::types::ids::EmailId;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_simulation::invariant::Broken;
+use passquorum_simulation::fact_log::Fact;
+use passquorum_simulation::invariant::InvariantError;
 use passquorum_simulation::invariant::mails_delivered::check;
-use passquorum_simulation::ledger::Fact;
 
-const MAIL: MailId = MailId(uuid::Uuid::nil());
+const MAIL: EmailId = EmailId(uuid::Uuid::nil());
 
-fn until(second: u64) -> MailClaim {
-    MailClaim { term: 1, until: Timestamp(second * 1000) }
+fn until(second: u64) -> EmailClaim {
+    EmailClaim { term: 1, until: Timestamp(second * 1000) }
 }
 
 fn claim(from: u64, to: u64) -> Fact {
-    Fact::Claimed(MAIL, Timestamp(from * 1000), until(to))
+    Fact::EmailClaimed(MAIL, Timestamp(from * 1000), until(to))
 }
 
-fn judged(facts: &[Fact]) -> Result<(), Broken> {
-    check(facts, 0, &State::default())
+fn judged(facts: &[Fact]) -> Result<(), InvariantError> {
+    check(facts, 0, &RealmState::default())
 }
 
 #[test]
@@ -30,7 +30,7 @@ fn a_try_that_is_allowed_before_the_last_one_is_over_is_told() {
 
 #[test]
 fn a_prolonged_claim_holds_until_it_is_given_back() {
-    let gave_back = |to| Fact::GaveBack(MAIL, Timestamp(120_000), until(to));
+    let gave_back = |to| Fact::ClaimReleased(MAIL, Timestamp(120_000), until(to));
     assert_eq!(judged(&[claim(0, 60), claim(58, 718), gave_back(718), claim(180, 300)]), Ok(()));
     assert!(judged(&[claim(0, 60), claim(58, 718), gave_back(700), claim(180, 300)]).is_err());
 }

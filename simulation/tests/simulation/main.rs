@@ -11,23 +11,23 @@ mod mails_delivered;
 #[cfg(test)]
 mod membership;
 #[cfg(test)]
-mod people;
-#[cfg(test)]
 mod rogue;
 #[cfg(test)]
 mod seeds;
+#[cfg(test)]
+mod users;
 
-use passquorum_simulation::domain_run::world;
+use passquorum_simulation::domain_run::simulator;
 
 #[test]
 fn sixty_seeds_of_the_domain_alone_are_clean() {
     for seed in 0..60 {
-        let report = world::run(seed, 300);
+        let report = simulator::run(seed, 300);
         assert!(report.is_ok(), "seed {seed}: {report:?}");
     }
 }
 
 #[test]
 fn the_same_seed_gives_the_same_run_of_the_domain() {
-    assert_eq!(world::run(7, 300).unwrap(), world::run(7, 300).unwrap());
+    assert_eq!(simulator::run(7, 300).unwrap(), simulator::run(7, 300).unwrap());
 }

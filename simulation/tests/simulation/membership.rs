@@ -1,11 +1,11 @@
 //! The invariant on the votes of nodes that leave.
 
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::types::ids::NodeId;
-use passquorum_raft::{Applied, Progress};
-use passquorum_simulation::domain_run::workload::Workload;
-use passquorum_simulation::invariant::membership::Leavers;
+use passquorum_raft::{AppliedLogId, MemberProgress};
+use passquorum_simulation::domain_run::workload::CommandGenerator;
+use passquorum_simulation::invariant::membership::RemovalChecker;
 use rand::SeedableRng as _;
 use rand::rngs::SmallRng;
 use std::sync::Arc;
@@ -13,11 +13,11 @@ use std::sync::Arc;
 const LEAVER: NodeId = NodeId(1);
 
 /// A realm whose first node is leaving, or removed.
-fn state(removed: bool) -> Arc<State> {
-    let first = Workload::new(SmallRng::seed_from_u64(1)).first();
+fn state(removed: bool) -> Arc<RealmState> {
+    let first = CommandGenerator::new(SmallRng::seed_from_u64(1)).first();
     let request = |number| passquorum_domain::types::ids::RequestId::Internal(uuid::Uuid::from_u128(number));
     let next = |number, action| Command { request: request(number), action, ..first.clone() };
-    let mut state = State::default();
+    let mut state = RealmState::default();
     state.apply(first.clone()).outcome.unwrap();
     state.apply(next(1, Action::BeginRemoval(LEAVER))).outcome.unwrap();
     if removed {
@@ -26,17 +26,17 @@ fn state(removed: bool) -> Arc<State> {
     Arc::new(state)
 }
 
-fn seen(state: &Arc<State>, index: u64, votes: bool) -> Progress {
+fn seen(state: &Arc<RealmState>, index: u64, votes: bool) -> MemberProgress {
     let voters = if votes { [LEAVER, NodeId(2)].into() } else { [NodeId(2)].into() };
-    let applied = Some(Applied { term: 1, leader: NodeId(2), index });
-    Progress { state: Arc::clone(state), applied, voters, members: [LEAVER, NodeId(2)].into() }
+    let applied = Some(AppliedLogId { term: 1, leader: NodeId(2), index });
+    MemberProgress { state: Arc::clone(state), applied, voters, members: [LEAVER, NodeId(2)].into() }
 }
 
 #[test]
 fn a_leaving_node_loses_its_vote_once_in_whatever_order_nodes_tell_of_it() {
     let state = state(false);
     let verdict = |order: &[(u64, bool)]| {
-        let mut leavers = Leavers::default();
+        let mut leavers = RemovalChecker::default();
         order.iter().try_for_each(|(index, votes)| leavers.observe(NodeId(2), &seen(&state, *index, *votes)))
     };
     assert_eq!(verdict(&[(5, true), (7, false), (6, true), (9, false)]), Ok(()));
@@ -47,8 +47,8 @@ fn a_leaving_node_loses_its_vote_once_in_whatever_order_nodes_tell_of_it() {
 #[test]
 fn a_removed_node_never_votes() {
     let state = state(true);
-    let mut leavers = Leavers::default();
+    let mut leavers = RemovalChecker::default();
     assert_eq!(leavers.observe(NodeId(2), &seen(&state, 5, false)), Ok(()));
-    assert!(Leavers::default().observe(NodeId(2), &seen(&state, 6, true)).is_err());
+    assert!(RemovalChecker::default().observe(NodeId(2), &seen(&state, 6, true)).is_err());
     assert!(leavers.observe(NodeId(2), &seen(&state, 4, true)).is_err());
 }

@@ -1,21 +1,21 @@
 //! Tests of the invariant that learners are refused.
 
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::{NodeId, RequestId};
 use passquorum_domain::types::time::Timestamp;
-use passquorum_raft::rogue::Reply;
+use passquorum_raft::rogue::RogueResponse;
 use passquorum_simulation::invariant::learners_refused::{actor, check, check_state};
 use uuid::Uuid;
 
 #[test]
 fn an_answer_other_than_a_refusal_is_noticed() {
-    let became = |reply| check(NodeId(4), Role::DmzLearner, "Vote", &reply);
-    assert_eq!(became(Reply::Refused), Ok(()));
-    assert_eq!(became(Reply::Silence), Ok(()));
-    let broken = became(Reply::Served("granted".to_owned())).unwrap_err();
+    let became = |reply| check(NodeId(4), NodeRole::DmzLearner, "Vote", &reply);
+    assert_eq!(became(RogueResponse::Refused), Ok(()));
+    assert_eq!(became(RogueResponse::NoResponse), Ok(()));
+    let broken = became(RogueResponse::Served("granted".to_owned())).unwrap_err();
     assert_eq!(broken.to_string(), "learners-refused: node 4, a dmz-learner, was served: Vote: granted");
 }
 
@@ -28,7 +28,7 @@ fn a_record_in_its_name_is_noticed_though_no_answer_came() {
         detail: None,
         action: Action::Record { event: AuditEvent::NotServed(Site::SelfService), subject: None },
     };
-    let mut state = State::default();
+    let mut state = RealmState::default();
     drop(state.apply(record(1, Actor::Realm)));
     assert_eq!(check_state(&state), Ok(()));
     drop(state.apply(record(2, actor(NodeId(4)))));

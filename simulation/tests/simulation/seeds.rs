@@ -1,8 +1,8 @@
 //! Runs the program `simulate` with fixed seeds, saved seeds and planted bugs.
 
-use passquorum_simulation::plan::Plan;
-use passquorum_simulation::runner::{Case, Line};
-use passquorum_simulation::saved;
+use passquorum_simulation::runner::{SeedCase, SeedResult};
+use passquorum_simulation::saved_seeds;
+use passquorum_simulation::scenario::Scenario;
 use std::collections::BTreeSet;
 use std::process::{Command, Output};
 
@@ -11,7 +11,7 @@ fn simulate(arguments: &[&str]) -> Output {
     Command::new(env!("CARGO_BIN_EXE_simulate")).args(["--out", out]).args(arguments).output().unwrap()
 }
 
-fn line(seed: u64) -> Line {
+fn line(seed: u64) -> SeedResult {
     let output = simulate(&["--json", "--seed", &seed.to_string()]);
     serde_json::from_slice(&output.stdout).unwrap()
 }
@@ -29,12 +29,13 @@ fn the_same_seed_gives_the_same_trace_in_two_processes() {
 
 #[test]
 fn each_fault_comes_alone_in_some_seed_and_the_workloads_in_every_combination() {
-    let plans: Vec<_> = (0..500).map(Plan::of).collect();
-    for kind in Plan::unmixed(0).faults {
+    let plans: Vec<_> = (0..500).map(Scenario::of).collect();
+    for kind in Scenario::unmixed(0).faults {
         assert!(plans.iter().any(|plan| plan.faults.iter().all(|on| *on == kind)), "{kind:?}");
     }
     assert!(plans.iter().all(|plan| !plan.faults.is_empty()));
-    let workloads = |plan: &Plan| [plan.clients_beside_users, plan.clerks > 0, plan.mirror, plan.safeguards];
+    let workloads =
+        |plan: &Scenario| [plan.clients_beside_users, plan.clerks > 0, plan.mirror, plan.safeguards];
     assert_eq!(plans.iter().map(workloads).collect::<BTreeSet<_>>().len(), 16);
 }
 
@@ -49,23 +50,23 @@ fn every_saved_seed_is_clean() {
     let output = simulate(&["--saved"]);
     let said = String::from_utf8_lossy(&output.stdout);
     assert!(output.status.success(), "{said}");
-    let number = saved::cases().unwrap().len();
+    let number = saved_seeds::cases().unwrap().len();
     assert!(number > 0 && said.contains(&format!("{number} seeds, 0 failed")), "{said}");
 }
 
 #[test]
 fn a_saved_seed_has_a_reason_and_no_planted_bug() {
-    let case = |seed, arguments: &[&str]| Case {
+    let case = |seed, arguments: &[&str]| SeedCase {
         seed,
         arguments: arguments.iter().map(|a| (*a).to_owned()).collect(),
     };
     let text = "# first\n\n7 # a bug\n8 --domain 300 # another\n";
-    assert_eq!(saved::read(text), Ok(vec![case(7, &[]), case(8, &["--domain", "300"])]));
+    assert_eq!(saved_seeds::read(text), Ok(vec![case(7, &[]), case(8, &["--domain", "300"])]));
     for wrong in
         ["7", "7 #", "seven # a bug", "7 --plant lose-log-tail # a bug", "7 --plant=lose-log-tail # a bug"]
     {
         assert_eq!(
-            saved::read(&format!("1 # a bug\n{wrong}\n")).map_err(|error| error.line),
+            saved_seeds::read(&format!("1 # a bug\n{wrong}\n")).map_err(|error| error.line),
             Err(2),
             "{wrong}"
         );

@@ -14,32 +14,32 @@ mod choose_method;
 mod confirm;
 pub mod custom;
 mod edit_profile;
+mod email_code;
 mod enable_account;
 mod hooks;
 mod kinds;
-mod mail_code;
 pub mod new_password;
+mod one_time_code;
 mod policy_methods;
 mod private_address;
 mod register_methods;
 mod reset_password;
 mod restart;
 pub mod script;
-mod spend;
 mod step_view;
 mod subscribe;
 mod unlock_account;
 
-pub use captcha::Check;
+pub use captcha::CaptchaCheck;
 pub(crate) use choose_method::used_recovery_code;
 pub use kinds::{blank, kinds};
 pub use step_view::{StepView, form};
 
 use crate::configuration::settings::Setting;
-use crate::failure::Failure;
-use crate::locale::{Key, Texts};
-use crate::run::{Context, StepResult, Values, update};
-use crate::visitor::Form;
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts};
+use crate::run::{RunContext, RunValues, StepResult, update};
+use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
 use passquorum_domain::config::factors::FactorSettings;
@@ -66,7 +66,7 @@ pub(crate) trait ActivityHandler: Sync {
     }
 
     /// Its label in the progress bar. None if it has no page.
-    fn part(&self) -> Option<Key> {
+    fn part(&self) -> Option<MessageKey> {
         None
     }
 
@@ -79,19 +79,19 @@ pub(crate) trait ActivityHandler: Sync {
     /// nothing.
     async fn show(
         &self,
-        context: &Context<'_>,
-        form: Option<&Form>,
+        context: &RunContext<'_>,
+        form: Option<&FormData>,
         texts: &Texts,
-    ) -> Result<StepForm, Failure>;
+    ) -> Result<StepForm, AppError>;
 
     /// A preview of its page, which needs no user and reads nothing. None if it has no page.
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm>;
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm>;
 
     /// Handles the submitted form. An activity that may have a script or command does its work through [`hooks::carry_out`].
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure>;
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError>;
 
     /// Why the user cannot complete it now, whatever they enter. Nothing is counted and nothing is changed.
-    async fn obstacle(&self, _: &Context<'_>) -> Result<Option<&'static str>, Failure> {
+    async fn obstacle(&self, _: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
         Ok(None)
     }
 
@@ -127,13 +127,13 @@ fn handler(activity: &Activity) -> &dyn ActivityHandler {
     }
 }
 
-fn no_page() -> Failure {
-    Failure::internal("a run stands at an activity that has no page")
+fn no_page() -> AppError {
+    AppError::internal("a run stands at an activity that has no page")
 }
 
 /// Whether the user skips an activity. If that cannot be found out they do not, and the step reports the reason.
 pub(crate) async fn is_needless(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     activity: &Activity,
     used_recovery_code: bool,
 ) -> bool {
@@ -156,7 +156,7 @@ pub(crate) async fn is_needless(
 }
 
 /// The data for the preview of a page.
-pub struct Sample<'a> {
+pub struct PreviewContext<'a> {
     pub policy: &'a ManagementPolicy,
     pub workflow: &'a str,
     pub organisation: &'a str,
@@ -177,15 +177,15 @@ pub fn key(activity: &Activity) -> &'static str {
 
 /// How the designer names and describes a kind of activity.
 #[derive(Debug, Clone, Copy)]
-pub struct Kind {
+pub struct ActivityDescriptor {
     pub key: &'static str,
     pub label: &'static str,
     pub about: &'static str,
 }
 
-pub fn kind(activity: &Activity) -> Kind {
+pub fn kind(activity: &Activity) -> ActivityDescriptor {
     let handler = handler(activity);
-    Kind { key: handler.key(), label: handler.label(), about: handler.about() }
+    ActivityDescriptor { key: handler.key(), label: handler.label(), about: handler.about() }
 }
 
 /// The settings of an activity whose form fields can be generated from their descriptions.
@@ -194,7 +194,7 @@ pub fn settings(activity: &Activity) -> &'static [Setting] {
 }
 
 /// An activity's label in the progress bar. None if it has no page.
-pub fn part(activity: &Activity) -> Option<Key> {
+pub fn part(activity: &Activity) -> Option<MessageKey> {
     handler(activity).part()
 }
 
@@ -209,37 +209,37 @@ pub fn effect(activity: &Activity, record: &UserRecord) -> Option<String> {
 
 /// What an activity's page shows.
 pub(crate) async fn show(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     activity: &Activity,
-    form: Option<&Form>,
+    form: Option<&FormData>,
     texts: &Texts,
-) -> Result<StepForm, Failure> {
+) -> Result<StepForm, AppError> {
     let said = hooks::before_page(context, activity.around()).await?;
     Ok(hooks::saying(said, handler(activity).show(context, form, texts).await?))
 }
 
 /// A preview of an activity's page.
-pub fn example(activity: &Activity, sample: &Sample<'_>) -> Option<StepForm> {
+pub fn example(activity: &Activity, sample: &PreviewContext<'_>) -> Option<StepForm> {
     Some(hooks::example(activity, handler(activity).example(sample)?))
 }
 
 /// The fields that keep their input when the page is shown again.
-pub(crate) fn shown_again(activity: &Activity, form: &Form) -> Vec<(String, String)> {
+pub(crate) fn shown_again(activity: &Activity, form: &FormData) -> Vec<(String, String)> {
     let fields = form.iter().filter(|(name, _)| handler(activity).shows_again(name));
     fields.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
 /// Handles a submitted form. The activity acts only if the script and command around it allow that.
 pub(crate) async fn submit(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     activity: &Activity,
-    form: &Form,
-) -> Result<StepResult, Failure> {
+    form: &FormData,
+) -> Result<StepResult, AppError> {
     handler(activity).submit(context, form).await
 }
 
 /// The values that a run would store after the script around an activity. The script refuses or fails as in a real run.
-pub(crate) async fn would_keep(context: &Context<'_>, activity: &Activity) -> Result<Values, Failure> {
+pub(crate) async fn would_keep(context: &RunContext<'_>, activity: &Activity) -> Result<RunValues, AppError> {
     match activity.around() {
         Some(around) => hooks::rehearse(context, around).await,
         None => Ok(context.progress.values.clone()),
@@ -248,9 +248,9 @@ pub(crate) async fn would_keep(context: &Context<'_>, activity: &Activity) -> Re
 
 /// Why the user cannot complete an activity now, if so, whatever they enter.
 pub(crate) async fn obstacle(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     activity: &Activity,
-) -> Result<Option<&'static str>, Failure> {
+) -> Result<Option<&'static str>, AppError> {
     if activity.command().is_some_and(|command| !context.app.ports.extensions.allows(command)) {
         return Ok(Some("The settings of this node do not allow a command with this name."));
     }

@@ -1,23 +1,23 @@
 //! The state that all handlers of a node's sites share. It is cheap to clone.
 
-pub mod address_book;
+pub mod discovery_cache;
 mod domain_lockouts;
-pub mod issuers;
 pub mod script_runs;
+pub mod search_index;
 pub mod server_health;
 pub mod source_limits;
 
-use crate::hashing::Hasher;
+use crate::hashing::HashingPool;
 use crate::locale::Locales;
 use crate::locale::Texts;
 use crate::ports::{Ports, SiteSettings};
-use address_book::AddressBooks;
+use discovery_cache::DiscoveryCache;
 use domain_lockouts::DomainLockouts;
-use issuers::Discoveries;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::types::language::Language;
-use passquorum_factors::oauth::AccessTokens;
+use passquorum_factors::oauth::AccessTokenCache;
 use script_runs::ScriptRuns;
+use search_index::SearchIndexCache;
 use server_health::ServerHealth;
 use source_limits::SourceLimits;
 use std::ops::Deref;
@@ -27,19 +27,19 @@ use tokio::time::Instant;
 
 /// The router clones this a dozen times for each request, so it has a single reference count.
 #[derive(Clone)]
-pub struct App(Arc<Shared>);
+pub struct App(Arc<AppInner>);
 
 #[derive(Clone)]
-pub struct Shared {
+pub struct AppInner {
     pub ports: Ports,
     pub settings: Arc<SiteSettings>,
     pub sources: SourceLimits,
-    pub hasher: Hasher,
-    pub discoveries: Discoveries,
-    pub provider_tokens: AccessTokens,
+    pub hasher: HashingPool,
+    pub discoveries: DiscoveryCache,
+    pub provider_tokens: AccessTokenCache,
     pub script_runs: ScriptRuns,
     pub radius_health: ServerHealth,
-    pub address_books: AddressBooks,
+    pub address_books: SearchIndexCache,
     pub domain_lockouts: DomainLockouts,
     /// The languages under the configuration that was last asked for.
     locales: Arc<Mutex<(Weak<RealmConfig>, Locales)>>,
@@ -48,9 +48,9 @@ pub struct Shared {
 }
 
 impl Deref for App {
-    type Target = Shared;
+    type Target = AppInner;
 
-    fn deref(&self) -> &Shared {
+    fn deref(&self) -> &AppInner {
         &self.0
     }
 }
@@ -58,17 +58,17 @@ impl Deref for App {
 impl App {
     pub fn new(ports: Ports, sources: SourceLimits) -> Self {
         let settings = Arc::clone(sources.settings());
-        let hasher = Hasher::new(settings.hashing);
+        let hasher = HashingPool::new(settings.hashing);
         let (discoveries, script_runs, radius_health, address_books, domain_lockouts, census) =
             Default::default();
-        Self(Arc::new(Shared {
+        Self(Arc::new(AppInner {
             locales: Arc::new(Mutex::new((Weak::new(), settings.locales.clone()))),
             ports,
             settings,
             sources,
             hasher,
             discoveries,
-            provider_tokens: AccessTokens::default(),
+            provider_tokens: AccessTokenCache::default(),
             script_runs,
             radius_health,
             address_books,
@@ -79,7 +79,7 @@ impl App {
 
     /// The same, but with an empty list of script runs.
     pub fn with_own_runs(&self) -> Self {
-        Self(Arc::new(Shared { script_runs: ScriptRuns::default(), ..Shared::clone(self) }))
+        Self(Arc::new(AppInner { script_runs: ScriptRuns::default(), ..AppInner::clone(self) }))
     }
 
     /// The languages and texts that the realm has now.

@@ -6,8 +6,8 @@ pub mod limits;
 pub use claimant::Claimant;
 
 use crate::app::App;
-use crate::failure::Failure;
-use crate::locale::{Key, Message, text};
+use crate::error::AppError;
+use crate::locale::{Message, MessageKey, text};
 use crate::ports::Ports;
 use limits::SourceAttempts;
 use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict, LockoutSettings};
@@ -17,7 +17,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::outcome::{Effect, Rejection};
+use passquorum_domain::state::outcome::{CommandEffect, Rejection};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{AttemptId, KeyedHash, RequestId};
 use passquorum_domain::types::time::Timestamp;
@@ -26,7 +26,7 @@ use uuid::{Builder, Uuid};
 
 /// An attempt that the cluster has counted. A secret may only be checked with one of these.
 #[derive(Serialize, Deserialize)]
-pub struct Counted {
+pub struct CountedAttempt {
     attempt: AttemptId,
     subject: KeyedHash,
     /// The operator, if one makes the attempt with a caller's answers.
@@ -45,12 +45,12 @@ pub struct Counted {
 
 /// The ids of an attempt and of the command that counts it. A repetition with the same ids is not another attempt.
 #[derive(Debug, Clone, Copy)]
-pub struct AttemptNames {
+pub struct AttemptIds {
     request: RequestId,
     attempt: AttemptId,
 }
 
-impl AttemptNames {
+impl AttemptIds {
     /// New random ids.
     pub fn fresh(ports: &Ports) -> Self {
         let request = RequestId::internal(ports.now(), fresh_uuid(&*ports.entropy));
@@ -58,26 +58,26 @@ impl AttemptNames {
     }
 
     /// Ids that derive from a hash. The cluster remembers them until `then`.
-    pub fn until(then: Timestamp, hash: [u8; 32]) -> Result<Self, Failure> {
+    pub fn until(then: Timestamp, hash: [u8; 32]) -> Result<Self, AppError> {
         let (request, attempt) = two(hash)?;
         Ok(Self { request: RequestId::internal(then, request), attempt: AttemptId(attempt) })
     }
 
     /// The same, but remembered for a day.
-    pub fn for_a_day(KeyedHash(hash): KeyedHash) -> Result<Self, Failure> {
+    pub fn for_a_day(KeyedHash(hash): KeyedHash) -> Result<Self, AppError> {
         let (request, attempt) = two(hash)?;
         Ok(Self { request: RequestId::Client(request), attempt: AttemptId(attempt) })
     }
 }
 
-fn two(hash: [u8; 32]) -> Result<(Uuid, Uuid), Failure> {
+fn two(hash: [u8; 32]) -> Result<(Uuid, Uuid), AppError> {
     let (one, other) = hash.split_at(16);
     let id = |half: &[u8]| half.try_into().map(|half| Builder::from_random_bytes(half).into_uuid());
-    Ok((id(one).map_err(Failure::internal)?, id(other).map_err(Failure::internal)?))
+    Ok((id(one).map_err(AppError::internal)?, id(other).map_err(AppError::internal)?))
 }
 
 /// An attempt that is not counted yet.
-pub struct Attempt<'a> {
+pub struct UncountedAttempt<'a> {
     pub app: &'a App,
     pub config: &'a RealmConfig,
     pub claimant: Claimant,
@@ -89,9 +89,9 @@ pub struct Attempt<'a> {
     pub note: &'a str,
 }
 
-impl Attempt<'_> {
+impl UncountedAttempt<'_> {
     /// Fails if the attempt would be refused now. This writes nothing to the log.
-    pub async fn check_locks(&self) -> Result<(), Failure> {
+    pub async fn check_locks(&self) -> Result<(), AppError> {
         let details = self.details(AttemptId(Uuid::nil())).await?;
         self.refusal(details.as_deref()).await?.map_or(Ok(()), |refusal| Err(refusal.into()))
     }
@@ -99,9 +99,9 @@ impl Attempt<'_> {
     /// Counts it with these ids. `source` is what the request was counted as against its address.
     pub async fn count(
         self,
-        mut names: AttemptNames,
+        mut names: AttemptIds,
         source: Option<SourceAttempts>,
-    ) -> Result<Counted, Failure> {
+    ) -> Result<CountedAttempt, AppError> {
         let ports = &self.app.ports;
         let Claimant { counter: subject, policy, .. } = self.claimant;
         let actor = self.operator.clone().unwrap_or(Actor::Anonymous);
@@ -111,26 +111,26 @@ impl Attempt<'_> {
         }
         let detail = ports.seal_detail(self.note)?;
         let (counted, details) = loop {
-            let AttemptNames { request, attempt } = names;
+            let AttemptIds { request, attempt } = names;
             let details = self.details(attempt).await?;
             let plain = Action::CountAttempt { attempt, target: AttemptTarget::User(subject), policy };
             let action = details.clone().map_or(plain, Action::CountMethodAttempt);
             match ports.commit_as(request, actor.clone(), action, Some(detail.clone())).await {
                 // The cluster remembers that it refused this request because of a lock, but that lock has ended since.
                 Err(failure) if failure.until.is_some_and(|until| until <= ports.now()) => {
-                    names = AttemptNames::fresh(ports);
+                    names = AttemptIds::fresh(ports);
                 }
                 other => break (other.map_err(unsure)?, details),
             }
         };
-        let Effect::Attempt(AttemptVerdict::Counted { remaining }) = counted else {
-            return Err(Failure::internal(format!("an attempt was answered with {counted:?}")));
+        let CommandEffect::Attempt(AttemptVerdict::Counted { remaining }) = counted else {
+            return Err(AppError::internal(format!("an attempt was answered with {counted:?}")));
         };
         let next_refusal = match details.as_deref().filter(|_| remaining == 0) {
             Some(last) => ports.current().await?.refusal_of(last, ports.now()),
             None => None,
         };
-        Ok(Counted {
+        Ok(CountedAttempt {
             attempt: names.attempt,
             subject,
             operator: self.operator,
@@ -141,7 +141,7 @@ impl Attempt<'_> {
         })
     }
 
-    async fn details(&self, id: AttemptId) -> Result<Option<Box<MethodAttempt>>, Failure> {
+    async fn details(&self, id: AttemptId) -> Result<Option<Box<MethodAttempt>>, AppError> {
         let app = self.app;
         let config = self.config;
         let password_limit = match self.method {
@@ -160,7 +160,7 @@ impl Attempt<'_> {
     }
 
     /// The cluster is asked only if this node knows of a lock, which may have ended since.
-    async fn refusal(&self, details: Option<&MethodAttempt>) -> Result<Option<Rejection>, Failure> {
+    async fn refusal(&self, details: Option<&MethodAttempt>) -> Result<Option<Rejection>, AppError> {
         let ports = &self.app.ports;
         let Some(details) = details else {
             let until = ports.locked_until(AttemptTarget::User(self.claimant.counter)).await?;
@@ -174,14 +174,14 @@ impl Attempt<'_> {
 }
 
 /// The failure if it is unknown whether the attempt was counted. Then the secret is not checked.
-fn unsure(failure: Failure) -> Failure {
+fn unsure(failure: AppError) -> AppError {
     if failure.code == ErrorCode::UnknownOutcome { failure.saying(text::ATTEMPT_UNSURE) } else { failure }
 }
 
-impl Counted {
+impl CountedAttempt {
     /// Commits the result. It is no error if the counter is gone by now, because the helpdesk or a successful attempt reset it: this
     /// attempt was counted before it was checked.
-    pub async fn decide(&self, ports: &Ports, right: bool) -> Result<(), Failure> {
+    pub async fn decide(&self, ports: &Ports, right: bool) -> Result<(), AppError> {
         let settled = self.settle(ports, right).await;
         if let Some(source) = self.source.as_ref().filter(|_| right) {
             source.take_back(ports).await;
@@ -193,7 +193,7 @@ impl Counted {
     }
 
     /// Commits the result, but fails with [`ErrorCode::NotFound`] if the attempt was decided before or its counter is gone.
-    pub async fn settle(&self, ports: &Ports, right: bool) -> Result<(), Failure> {
+    pub async fn settle(&self, ports: &Ports, right: bool) -> Result<(), AppError> {
         let target = AttemptTarget::User(self.subject);
         let person = || if right { Actor::User(self.subject) } else { Actor::Anonymous };
         let actor = self.operator.clone().unwrap_or_else(person);
@@ -207,26 +207,26 @@ impl Counted {
     /// The message for a wrong attempt, with the number of attempts left. Fails if this was the last one.
     pub fn left_after(
         &self,
-        message: Key,
+        message: MessageKey,
         policy: &ManagementPolicy,
         ports: &Ports,
-    ) -> Result<Message, Failure> {
+    ) -> Result<Message, AppError> {
         self.left_under(message, policy.lockout, ports)
     }
 
     /// The same under these settings.
     pub fn left_under(
         &self,
-        message: Key,
+        message: MessageKey,
         lockout: LockoutSettings,
         ports: &Ports,
-    ) -> Result<Message, Failure> {
+    ) -> Result<Message, AppError> {
         match self.remaining {
             0 => {
                 let until = ports.now().plus(lockout.duration);
                 Err(self.next_refusal.clone().unwrap_or(Rejection::Locked { until }).into())
             }
-            left => Ok(Key("attempts-left").with("wrong", Message::from(message)).with("count", left)),
+            left => Ok(MessageKey("attempts-left").with("wrong", Message::from(message)).with("count", left)),
         }
     }
 }

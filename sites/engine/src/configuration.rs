@@ -1,8 +1,10 @@
 //! Changes to the configuration, the checks before them, and their history.
 
+pub mod attack_paths;
 pub mod bundles;
 pub mod connected_systems;
 pub mod consequences;
+pub mod default_policy;
 pub mod delegation;
 pub mod directory_names;
 pub mod editing;
@@ -10,12 +12,10 @@ pub mod history;
 pub mod legacy;
 pub mod notices;
 mod password_warnings;
-pub mod saving;
+pub mod save_warnings;
 pub mod scripts;
 pub mod sealed_passwords;
 pub mod service_secrets;
 pub mod settings;
 pub mod setup;
-pub mod starter;
 pub mod unproven_roles;
-pub mod ways_in;

@@ -6,7 +6,7 @@
 mod ldap;
 pub mod results;
 mod scim;
-mod unused;
+mod unused_accounts;
 
 use self::ldap::LdapAccount;
 use self::scim::ScimAccount;
@@ -18,9 +18,9 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::connected_systems::{ConnectedSystem, IdentifyingAttribute, SystemTarget};
 use passquorum_domain::directory::{DomainPasswordRules, LoginName, UserRecord, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::ports::{Directory, DirectoryError, Found, Retry};
+use passquorum_domain::ports::{Directory, DirectoryError, RetrySafety, UserLookup};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_rules::facts::Attribute;
+use passquorum_rules::context::AttributeName;
 use std::collections::BTreeSet;
 use std::time::Duration;
 use tokio::time::timeout;
@@ -59,7 +59,7 @@ impl SystemError {
 impl From<DirectoryError> for SystemError {
     fn from(error: DirectoryError) -> Self {
         let is_refused =
-            error.retry == Retry::Pointless && error.reason.code() != ErrorCode::DirectoryUnreachable;
+            error.retry == RetrySafety::Pointless && error.reason.code() != ErrorCode::DirectoryUnreachable;
         Self::new(
             if is_refused { ErrorCode::DirectoryRefused } else { ErrorCode::DirectoryUnreachable },
             error,
@@ -71,11 +71,11 @@ impl From<DirectoryError> for SystemError {
 #[derive(Clone)]
 pub struct SystemAccount {
     pub(crate) system: ConnectedSystem,
-    account: Result<Account, SystemError>,
+    account: Result<TargetAccount, SystemError>,
 }
 
 #[derive(Clone)]
-enum Account {
+enum TargetAccount {
     Ldap(Box<LdapAccount>),
     Scim(ScimAccount),
 }
@@ -89,22 +89,22 @@ impl SystemAccount {
     /// SCIM has no standard for them.
     pub(crate) fn rules(&self) -> Option<&DomainPasswordRules> {
         match &self.account {
-            Ok(Account::Ldap(ldap)) => Some(&ldap.owner.rules),
-            Ok(Account::Scim(_)) | Err(_) => None,
+            Ok(TargetAccount::Ldap(ldap)) => Some(&ldap.owner.rules),
+            Ok(TargetAccount::Scim(_)) | Err(_) => None,
         }
     }
 
     /// The account, if the realm serves the users of its directory too.
     pub(crate) fn served_record(&self) -> Option<UserRecord> {
-        let Ok(Account::Ldap(ldap)) = &self.account else { return None };
+        let Ok(TargetAccount::Ldap(ldap)) = &self.account else { return None };
         Some(UserRecord { user: ldap.served_as.clone()?, ..ldap.owner.record.clone() })
     }
 
     /// The account's name there, or why there is none.
     pub(crate) fn described(&self) -> String {
         match &self.account {
-            Ok(Account::Ldap(ldap)) => ldap.owner.record.dn.to_string(),
-            Ok(Account::Scim(scim)) => scim.name.clone(),
+            Ok(TargetAccount::Ldap(ldap)) => ldap.owner.record.dn.to_string(),
+            Ok(TargetAccount::Scim(scim)) => scim.name.clone(),
             Err(error) => error.to_string(),
         }
     }
@@ -121,8 +121,8 @@ impl SystemAccount {
         in_time(refuse_writable(ports, &self.system, user, Some(new))).await?;
         let set = async {
             match account {
-                Account::Ldap(ldap) => ldap.set(new, may_have_it).await,
-                Account::Scim(scim) => scim.set(new).await,
+                TargetAccount::Ldap(ldap) => ldap.set(new, may_have_it).await,
+                TargetAccount::Scim(scim) => scim.set(new).await,
             }
         };
         let late = |_| Err(SystemError::new(ErrorCode::UnknownOutcome, "it did not answer in time"));
@@ -190,9 +190,9 @@ pub(crate) async fn account(
         let value = identifying_value(ports, config, system, user).await?;
         Ok(match &system.target {
             SystemTarget::Ldap(target) => {
-                Account::Ldap(Box::new(ldap::find(ports, config, target, user, &value).await?))
+                TargetAccount::Ldap(Box::new(ldap::find(ports, config, target, user, &value).await?))
             }
-            SystemTarget::Scim(target) => Account::Scim(scim::find(ports, target, &value).await?),
+            SystemTarget::Scim(target) => TargetAccount::Scim(scim::find(ports, target, &value).await?),
         })
     };
     SystemAccount { system: system.clone(), account: in_time(find).await }
@@ -243,10 +243,10 @@ async fn identifying_value(
     let wanted = &by_value(attribute, &value);
     let asked =
         sources.into_iter().map(|id| async move { ports.directories.open(id).await?.find(wanted).await });
-    let is_other = |found: &Found| match found {
-        Found::Nobody => false,
-        Found::One(record) => config.user_id(&record.user) != config.user_id(user),
-        Found::Several => true,
+    let is_other = |found: &UserLookup| match found {
+        UserLookup::NotFound => false,
+        UserLookup::One(record) => config.user_id(&record.user) != config.user_id(user),
+        UserLookup::Ambiguous => true,
     };
     if try_join_all(asked).await?.iter().any(is_other) {
         return Err(SystemError::forbidden(format!("another user has the {name} {value:?} too")));
@@ -263,7 +263,7 @@ async fn values(
     user: &UserRef,
     attribute: IdentifyingAttribute,
 ) -> Result<Vec<String>, DirectoryError> {
-    let wanted = Attribute::try_from(attribute.ldap_name().to_owned()).into_iter().collect();
+    let wanted = AttributeName::try_from(attribute.ldap_name().to_owned()).into_iter().collect();
     let all = directory.values(user, &wanted).await?.into_values().flatten();
     Ok(all.filter(|value| !value.trim().is_empty()).collect())
 }

@@ -14,8 +14,8 @@ mod statistics;
 
 pub use overview::{TaskOverview, ask};
 
-use crate::failure::Failure;
-use crate::offline::fleet;
+use crate::error::AppError;
+use crate::offline::management;
 use crate::ports::Ports;
 use crate::profiles::bulk_task;
 use crate::users::identity::owners;
@@ -28,10 +28,10 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{
     DailyTask, TaskAdvance, TaskCount, TaskPlan, TaskRecord, TaskRun, TaskStep,
 };
-use passquorum_domain::types::document::Document;
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
-use reminders::{ReminderCandidate, Seen};
+use reminders::{ReminderCandidate, ReminderOutcome};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::{Mutex, watch};
@@ -40,16 +40,16 @@ use tokio::time::{Instant, sleep};
 /// How often the leader looks for due tasks.
 const TASK_INTERVAL: Duration = Duration::from_secs(5);
 /// The pause after a failed attempt to record the owners of ids, which lists whole directories.
-const OWNERS_RETRY: Duration = Duration::from_secs(60);
+const OWNERS_RETRY_DELAY: Duration = Duration::from_secs(60);
 /// The pause between two steps of a bulk task. Each step writes records for its users, and webhooks and the history have to keep up
 /// with them before the audit window drops them.
-const BULK_PAUSE: Duration = Duration::from_millis(250);
+const BULK_STEP_DELAY: Duration = Duration::from_millis(250);
 /// How often a task looks for room in a full outbox.
 const OUTBOX_INTERVAL: Duration = Duration::from_secs(1);
 /// Users that are read at the same time: a domain controller limits the requests of one client.
 const CONCURRENT_USERS: usize = 8;
 /// After this many users without a mail the place of the run is committed.
-const MOST_UNCOMMITTED: usize = 1_000;
+const MAX_UNCOMMITTED_USERS: usize = 1_000;
 
 pub struct DailyTasks {
     pub ports: Ports,
@@ -81,12 +81,12 @@ impl DailyTasks {
         };
         let bulk = async {
             loop {
-                sleep(if self.advance_bulk_tasks().await { BULK_PAUSE } else { TASK_INTERVAL }).await;
+                sleep(if self.advance_bulk_tasks().await { BULK_STEP_DELAY } else { TASK_INTERVAL }).await;
             }
         };
         let id_owners = async {
             loop {
-                sleep(if self.record_id_owners().await { TASK_INTERVAL } else { OWNERS_RETRY }).await;
+                sleep(if self.record_id_owners().await { TASK_INTERVAL } else { OWNERS_RETRY_DELAY }).await;
             }
         };
         join5(missing_key, bulk, id_owners, again(true), again(false)).await;
@@ -134,7 +134,7 @@ impl DailyTasks {
 
     async fn make_missing_key(&self) {
         if self.is_leader() {
-            fleet::make_missing_key(&self.ports).await;
+            management::make_missing_key(&self.ports).await;
         }
     }
 
@@ -182,7 +182,7 @@ impl DailyTasks {
     }
 
     /// Returns the current run, or starts the next one if it is due.
-    async fn run_of(&self, task: DailyTask, read: &LeaderRead) -> Result<Option<TaskRun>, Failure> {
+    async fn run_of(&self, task: DailyTask, read: &LeaderRead) -> Result<Option<TaskRun>, AppError> {
         let record = read.state.task(task);
         if let Some(run) = record.and_then(TaskRecord::under_way) {
             return Ok(Some(run.clone()));
@@ -194,12 +194,12 @@ impl DailyTasks {
         if !self.leads(read.term) {
             return Ok(None);
         }
-        self.commit(task, TaskStep::Begin(Document(plan.clone()))).await?;
+        self.commit(task, TaskStep::Begin(JsonDocument(plan.clone()))).await?;
         tracing::info!(task = task.name(), run = plan.number, "started a daily task");
         Ok(Some(TaskRun::begun(plan, now)))
     }
 
-    async fn commit(&self, task: DailyTask, step: TaskStep) -> Result<(), Failure> {
+    async fn commit(&self, task: DailyTask, step: TaskStep) -> Result<(), AppError> {
         self.ports.commit(Actor::Realm, Action::DailyTask { task, step }).await.map(drop)
     }
 }
@@ -213,37 +213,37 @@ struct LeaderRun<'a> {
 }
 
 impl LeaderRun<'_> {
-    async fn commit(&self, step: TaskStep) -> Result<(), Failure> {
+    async fn commit(&self, step: TaskStep) -> Result<(), AppError> {
         self.tasks.commit(self.task, step).await
     }
 
-    async fn count(&self) -> Result<(), Failure> {
+    async fn count(&self) -> Result<(), AppError> {
         let statistics = statistics::count(&self.tasks.ports).await?;
         let counted = TaskCount { people: statistics.users, ..TaskCount::default() };
-        let statistics = Some(Document(statistics));
+        let statistics = Some(JsonDocument(statistics));
         self.commit(TaskStep::End { run: self.run, counted, statistics }).await
     }
 
-    async fn mail_reports(&self, run: &TaskRun) -> Result<(), Failure> {
+    async fn mail_reports(&self, run: &TaskRun) -> Result<(), AppError> {
         let counted = reports::mail(&self.tasks.ports, run).await?;
         self.commit(TaskStep::End { run: self.run, counted, statistics: None }).await
     }
 
     /// Runs to its end, however long that takes. After an interruption the next run handles and counts only the users that are left.
-    async fn forget_leavers(&self, connection: ConnectionId) -> Result<(), Failure> {
+    async fn forget_leavers(&self, connection: ConnectionId) -> Result<(), AppError> {
         let leads = || self.tasks.leads(self.term);
         let counted = leavers::unregister(&self.tasks.ports, connection, leads).await?;
         self.commit(TaskStep::End { run: self.run, counted, statistics: None }).await
     }
 
-    async fn expire_passwords(&self, connection: ConnectionId) -> Result<(), Failure> {
+    async fn expire_passwords(&self, connection: ConnectionId) -> Result<(), AppError> {
         let leads = || self.tasks.leads(self.term);
         let counted = password_age::expire(&self.tasks.ports, connection, leads).await?;
         self.commit(TaskStep::End { run: self.run, counted, statistics: None }).await
     }
 
     /// Continues from the place of the run until all due users are handled or the spell is over.
-    async fn write_to_people(&self, connection: ConnectionId, run: &TaskRun) -> Result<(), Failure> {
+    async fn write_to_people(&self, connection: ConnectionId, run: &TaskRun) -> Result<(), AppError> {
         let ports = &self.tasks.ports;
         let people = reminders::due(ports, self.task, connection, run).await?;
         let looked_at = people.into_iter().map(|person: ReminderCandidate| async move {
@@ -252,11 +252,11 @@ impl LeaderRun<'_> {
         });
         let mut looked_at = stream::iter(looked_at).buffered(CONCURRENT_USERS);
         let begun = Instant::now();
-        let mut step = Step::after(self.run, run.place);
+        let mut step = UserBatch::after(self.run, run.place);
         while let Some((subject, seen)) = looked_at.next().await {
             step.pass(subject, seen?);
             if step.is_full() {
-                let next = Step::after(self.run, Some(subject));
+                let next = UserBatch::after(self.run, Some(subject));
                 let full = std::mem::replace(&mut step, next);
                 if !self.advance(full, begun).await? || self.is_over(begun) {
                     return Ok(());
@@ -277,8 +277,8 @@ impl LeaderRun<'_> {
     }
 
     /// Commits a step once the outbox has room for it. Returns false if the spell or the leadership ended first.
-    async fn advance(&self, step: Step, begun: Instant) -> Result<bool, Failure> {
-        let Step { run, from, to: Some(to), counted, mails, .. } = step else { return Ok(true) };
+    async fn advance(&self, step: UserBatch, begun: Instant) -> Result<bool, AppError> {
+        let UserBatch { run, from, to: Some(to), counted, mails, .. } = step else { return Ok(true) };
         let has_room = || self.tasks.ports.consensus.local().has_room_for_task_emails(mails.len());
         while !has_room() {
             if self.is_over(begun) || !self.tasks.leads(self.term) {
@@ -295,28 +295,28 @@ impl LeaderRun<'_> {
 }
 
 /// The users that one command moves the run past.
-struct Step {
+struct UserBatch {
     run: u64,
     from: Option<KeyedHash>,
     to: Option<KeyedHash>,
     passed: usize,
     counted: TaskCount,
-    mails: Vec<passquorum_domain::state::daily_task::TaskMail>,
+    mails: Vec<passquorum_domain::state::daily_task::TaskEmail>,
 }
 
-impl Step {
+impl UserBatch {
     fn after(run: u64, from: Option<KeyedHash>) -> Self {
         Self { run, from, to: None, passed: 0, counted: TaskCount::default(), mails: Vec::new() }
     }
 
-    fn pass(&mut self, subject: KeyedHash, seen: Seen) {
+    fn pass(&mut self, subject: KeyedHash, seen: ReminderOutcome) {
         self.to = Some(subject);
         self.passed += 1;
         match seen {
-            Seen::Nothing => {}
-            Seen::WithoutAddress => self.counted.without_address += 1,
-            Seen::Failed => self.counted.failed += 1,
-            Seen::Due(mail) => {
+            ReminderOutcome::NotDue => {}
+            ReminderOutcome::NoAddress => self.counted.without_address += 1,
+            ReminderOutcome::Failed => self.counted.failed += 1,
+            ReminderOutcome::Due(mail) => {
                 self.counted.people += 1;
                 self.mails.push(mail);
             }
@@ -324,6 +324,6 @@ impl Step {
     }
 
     fn is_full(&self) -> bool {
-        self.mails.len() >= TaskAdvance::MAX_MAILS || self.passed >= MOST_UNCOMMITTED
+        self.mails.len() >= TaskAdvance::MAX_EMAILS || self.passed >= MAX_UNCOMMITTED_USERS
     }
 }

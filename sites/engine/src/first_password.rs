@@ -6,12 +6,12 @@
 pub mod sending;
 
 use crate::attempt::limits;
-use crate::failure::Failure;
-use crate::locale::{Key, Texts};
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts};
 use crate::ports::Ports;
-use crate::profiles::profile_store::{self, Stored};
+use crate::profiles::profile_store::{self, StoredProfile};
 use crate::users::{self, standing};
-use crate::visitor::origin::Origin;
+use crate::visitor::origin::VisitorOrigin;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use passquorum_domain::authentication::passcode::Passcode;
@@ -20,20 +20,20 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{ObjectGuid, UserRecord, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::ports::VaultError;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use zeroize::Zeroizing;
 
 /// Where a link leads.
-pub const PATH: &str = "/self-service/first-password";
+pub const LINK_PATH: &str = "/self-service/first-password";
 /// The parameter of the link, and the field of the form that begins the run.
-pub const CODE: &str = "code";
+pub const CODE_FIELD: &str = "code";
 
 /// The code in a link: the account, and 128 bits that nobody can guess.
 struct LinkCode(ObjectGuid, Zeroizing<[u8; 16]>);
@@ -51,7 +51,7 @@ impl LinkCode {
 
     fn hash(&self, ports: &Ports) -> Result<KeyedHash, VaultError> {
         let data = Zeroizing::new([b"link for a first password ", self.text().as_bytes()].concat());
-        ports.vault.keyed_hash(Purpose::Passcode, &data)
+        ports.vault.keyed_hash(KeyPurpose::Passcode, &data)
     }
 }
 
@@ -66,43 +66,47 @@ pub struct NewAccount<'s> {
 
 impl<'s> NewAccount<'s> {
     /// The account, or why it may not.
-    pub async fn of(ports: &Ports, state: &'s State, user: &UserRef) -> Result<Result<Self, Key>, Failure> {
+    pub async fn of(
+        ports: &Ports,
+        state: &'s RealmState,
+        user: &UserRef,
+    ) -> Result<Result<Self, MessageKey>, AppError> {
         let config: &RealmConfig = state.config().ok_or(Rejection::NoRealm)?;
         let Some(matches) = users::matches_of(ports, config, user).await? else {
-            return Ok(Err(Key("not-there")));
+            return Ok(Err(MessageKey("not-there")));
         };
         let assessment = standing::assess(config, &matches).await?;
         if assessment.standing.is_unknown() {
-            return Ok(Err(Key("standing-unknown")));
+            return Ok(Err(MessageKey("standing-unknown")));
         }
         if assessment.standing.is_privileged() {
-            return Ok(Err(Key("link-not-for-privileged")));
+            return Ok(Err(MessageKey("link-not-for-privileged")));
         }
         let serving = assessment.serving()?.map(|serving| (serving.policy, serving.matched));
         let Some((policy, matched)) = serving.filter(|(policy, _)| policy.first_password.enabled) else {
-            return Ok(Err(Key("link-not-in-policy")));
+            return Ok(Err(MessageKey("link-not-in-policy")));
         };
         let directory = &matched.directory;
         let user = &matched.record.user;
         let used = directory.account_use(user).await?;
         if used.has_logged_on {
-            return Ok(Err(Key("link-has-logged-on")));
+            return Ok(Err(MessageKey("link-has-logged-on")));
         }
         let age = Span::days(policy.first_password.max_account_days.into());
         let Some(new_until) =
             used.created.map(|created| created.plus(age)).filter(|until| ports.now() < *until)
         else {
-            return Ok(Err(Key("link-account-too-old")));
+            return Ok(Err(MessageKey("link-account-too-old")));
         };
         let subject = users::subject(ports, user)?;
         let stored = profile_store::read(ports, &**directory, user).await?;
         if state.credentials(subject).next().is_some()
-            || matches!(stored, Stored::Profile(_) | Stored::Rewritten(_))
+            || matches!(stored, StoredProfile::Profile(_) | StoredProfile::Rewritten(_))
         {
-            return Ok(Err(Key("link-has-methods")));
+            return Ok(Err(MessageKey("link-has-methods")));
         }
         if state.ever_had_factor(subject) {
-            return Ok(Err(Key("link-had-methods")));
+            return Ok(Err(MessageKey("link-had-methods")));
         }
         Ok(Ok(Self { policy, record: (*matched.record).clone(), subject, new_until }))
     }
@@ -115,15 +119,15 @@ impl<'s> NewAccount<'s> {
 /// Checks the code of a link, and returns its account and its hash. This does not use it up.
 pub(crate) async fn open<'s>(
     ports: &Ports,
-    state: &'s State,
-    origin: Origin,
+    state: &'s RealmState,
+    origin: VisitorOrigin,
     code: &str,
-) -> Result<(NewAccount<'s>, KeyedHash), Failure> {
+) -> Result<(NewAccount<'s>, KeyedHash), AppError> {
     let source = limits::count_source(ports, origin).await?;
     let note = format!("link for a first password from {origin}");
     let now = ports.now();
     let Some(code) = LinkCode::parse(code) else {
-        return Err(Failure::bad_input(Key("link-not-whole")));
+        return Err(AppError::bad_input(MessageKey("link-not-whole")));
     };
     let secret = code.hash(ports)?;
     // The code does not name the directory.
@@ -143,8 +147,8 @@ pub(crate) async fn open<'s>(
     };
     source.take_back(ports).await;
     if now < terms.from {
-        let when = Key("link-not-yet").with("from", terms.from);
-        return Err(Failure::new(ErrorCode::Forbidden).saying(when));
+        let when = MessageKey("link-not-yet").with("from", terms.from);
+        return Err(AppError::new(ErrorCode::Forbidden).saying(when));
     }
     let user = UserRef { connection: terms.connection, guid: code.0, dc: String::new() };
     Ok((still_new(ports, state, &user, subject, held, &note).await?, secret))
@@ -158,7 +162,7 @@ pub(crate) async fn spend(
     secret: KeyedHash,
     request: RequestId,
     note: &str,
-) -> Result<(), Failure> {
+) -> Result<(), AppError> {
     let state = ports.current().await?;
     if matches!(state.answered(request), Some(Ok(_))) {
         // The link is used up, so the run's basis watches the password.
@@ -181,18 +185,18 @@ pub(crate) async fn spend(
 
 async fn still_new<'s>(
     ports: &Ports,
-    state: &'s State,
+    state: &'s RealmState,
     user: &UserRef,
     subject: KeyedHash,
     link: &Passcode,
     note: &str,
-) -> Result<NewAccount<'s>, Failure> {
+) -> Result<NewAccount<'s>, AppError> {
     let why = match NewAccount::of(ports, state, user).await? {
         Ok(account) if account.subject != subject => "The link is for another directory.".to_owned(),
         Ok(account) if link.survives(account.password()) => return Ok(account),
         Ok(_) => "The password was set after the link was sent.".to_owned(),
         // The link works again once the group is back, so its holder must not read that it is void.
-        Err(why @ Key("standing-unknown")) => {
+        Err(why @ MessageKey("standing-unknown")) => {
             let note = format!("{note}: {}", Texts::english().text(why.0));
             return Err(refuse(ports, Some(subject), &note).await.saying(why));
         }
@@ -202,12 +206,12 @@ async fn still_new<'s>(
 }
 
 /// Only the audit has the reason.
-async fn refuse(ports: &Ports, subject: Option<KeyedHash>, note: &str) -> Failure {
+async fn refuse(ports: &Ports, subject: Option<KeyedHash>, note: &str) -> AppError {
     let recorded =
         ports.record(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), subject, note).await;
     recorded.err().unwrap_or_else(void)
 }
 
-fn void() -> Failure {
-    Failure::new(ErrorCode::Forbidden).saying(Key("link-void"))
+fn void() -> AppError {
+    AppError::new(ErrorCode::Forbidden).saying(MessageKey("link-void"))
 }

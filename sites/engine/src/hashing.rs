@@ -1,19 +1,19 @@
 //! Runs Argon2 on blocking threads. Their number is limited, so that a flood of answers cannot take all memory and cores. A
 //! simulation, which must not have threads, hashes in place.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use std::sync::Arc;
 use tokio::sync::Semaphore;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Hashing {
+pub enum HashingMode {
     /// On blocking threads, this many checks at once.
     Threads(usize),
     /// In the calling task.
-    InPlace,
+    Inline,
 }
 
-impl Hashing {
+impl HashingMode {
     /// As many checks at once as there are cores.
     #[must_use]
     pub fn threads() -> Self {
@@ -22,13 +22,13 @@ impl Hashing {
 }
 
 #[derive(Debug, Clone)]
-pub struct Hasher(Option<Arc<Semaphore>>);
+pub struct HashingPool(Option<Arc<Semaphore>>);
 
-impl Hasher {
-    pub fn new(hashing: Hashing) -> Self {
+impl HashingPool {
+    pub fn new(hashing: HashingMode) -> Self {
         match hashing {
-            Hashing::Threads(permits) => Self(Some(Arc::new(Semaphore::new(permits.max(1))))),
-            Hashing::InPlace => Self(None),
+            HashingMode::Threads(permits) => Self(Some(Arc::new(Semaphore::new(permits.max(1))))),
+            HashingMode::Inline => Self(None),
         }
     }
 
@@ -36,15 +36,15 @@ impl Hasher {
     pub async fn run<T: Send + 'static>(
         &self,
         work: impl FnOnce() -> T + Send + 'static,
-    ) -> Result<T, Failure> {
+    ) -> Result<T, AppError> {
         let Some(semaphore) = &self.0 else { return Ok(work()) };
-        let permit = semaphore.clone().acquire_owned().await.map_err(Failure::internal)?;
+        let permit = semaphore.clone().acquire_owned().await.map_err(AppError::internal)?;
         tokio::task::spawn_blocking(move || {
             let result = work();
             drop(permit);
             result
         })
         .await
-        .map_err(Failure::internal)
+        .map_err(AppError::internal)
     }
 }

@@ -9,27 +9,27 @@
 //! Invariants: an operator sees and helps only users whom a policy serves and whom this operator may help; a task is bound to the
 //! `objectGUID` that the operator saw, never to a name alone; no task skips the check; the audit names the operator of each task.
 
-pub mod address;
-pub mod another_way;
 pub mod api;
-pub mod by_method;
 pub mod caller;
 pub mod caller_dialogue;
+pub mod factor_verification;
 pub mod history;
 pub mod intake_form;
 mod link;
 pub mod lookup;
-mod lost_method;
+pub mod manual_verification;
 pub mod operator;
 pub mod outcome;
 pub mod passcode;
 mod person_json;
 pub mod person_status;
 pub mod prepared_task;
+pub mod question_verification;
+mod remove_method;
 pub mod reset;
-pub mod results;
+pub mod search;
 mod task_advice;
 mod tasks;
+pub mod user_path;
 mod verification;
-pub mod verify;
 pub mod workflow;

@@ -15,7 +15,7 @@ pub mod audit;
 pub mod configuration;
 pub mod connected_systems;
 pub mod daily_tasks;
-pub mod failure;
+pub mod error;
 pub mod first_password;
 pub mod hashing;
 pub mod helpdesk;

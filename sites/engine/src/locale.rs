@@ -4,23 +4,23 @@
 //! nearest language, and finally from English, so no page fails for a missing text.
 
 mod catalogue;
+mod custom_catalogues;
+pub mod email;
 #[cfg(any(feature = "testing", fuzzing))]
 pub mod fuzzing;
 mod layer;
-pub mod mail;
 mod message;
-mod own;
 pub mod realm_texts;
 #[cfg(feature = "testing")]
 pub mod testing;
 pub mod text;
 
-pub use catalogue::Mistake;
+pub use catalogue::CatalogueError;
+pub use custom_catalogues::LocaleError;
 pub use message::Message;
-pub use message::{Key, Value};
-pub use own::LocaleError;
+pub use message::{MessageArg, MessageKey};
 
-use layer::Layer;
+use layer::CatalogueLayer;
 use message::MessageBody;
 use passquorum_domain::config::GeneralSettings;
 use passquorum_domain::config::clock_zone::ClockZone;
@@ -28,52 +28,53 @@ use passquorum_domain::config::languages::LanguageSettings;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::translations::Translations;
-use passquorum_language::{Sources, catalogues};
+use passquorum_language::{CatalogueSources, catalogues};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::{Arc, LazyLock};
 
-const BUILT_IN: Sources = catalogues!("../locales/", "/site.ftl");
+const BUILT_IN_SOURCES: CatalogueSources = catalogues!("../locales/", "/site.ftl");
 
 /// The names, descriptions and questions of a new realm. Its configuration has them in English. As long as no administrator changes them,
 /// pages show them in the visitor's language.
-const USUAL: [Key; 25] = [
-    Key("usual-forgot"),
-    Key("usual-forgot-about"),
-    Key("usual-forgot-by-methods"),
-    Key("usual-unlock"),
-    Key("usual-unlock-about"),
-    Key("usual-unlock-by-methods"),
-    Key("usual-change"),
-    Key("usual-change-about"),
-    Key("usual-register"),
-    Key("usual-register-about"),
-    Key("usual-register-by-methods"),
-    Key("usual-profile"),
-    Key("usual-profile-about"),
-    Key("usual-profile-by-methods"),
-    Key("usual-passcode"),
-    Key("usual-passcode-about"),
-    Key("usual-passcode-by-methods"),
-    Key("usual-notifications"),
-    Key("usual-notifications-about"),
-    Key("usual-question-school"),
-    Key("usual-question-town"),
-    Key("usual-question-pet"),
-    Key("usual-question-film"),
-    Key("usual-question-cousin"),
-    Key("usual-question-street"),
+const DEFAULT_TEXT_KEYS: [MessageKey; 25] = [
+    MessageKey("usual-forgot"),
+    MessageKey("usual-forgot-about"),
+    MessageKey("usual-forgot-by-methods"),
+    MessageKey("usual-unlock"),
+    MessageKey("usual-unlock-about"),
+    MessageKey("usual-unlock-by-methods"),
+    MessageKey("usual-change"),
+    MessageKey("usual-change-about"),
+    MessageKey("usual-register"),
+    MessageKey("usual-register-about"),
+    MessageKey("usual-register-by-methods"),
+    MessageKey("usual-profile"),
+    MessageKey("usual-profile-about"),
+    MessageKey("usual-profile-by-methods"),
+    MessageKey("usual-passcode"),
+    MessageKey("usual-passcode-about"),
+    MessageKey("usual-passcode-by-methods"),
+    MessageKey("usual-notifications"),
+    MessageKey("usual-notifications-about"),
+    MessageKey("usual-question-school"),
+    MessageKey("usual-question-town"),
+    MessageKey("usual-question-pet"),
+    MessageKey("usual-question-film"),
+    MessageKey("usual-question-cousin"),
+    MessageKey("usual-question-street"),
 ];
 
-static USUAL_IN_ENGLISH: LazyLock<BTreeMap<String, Key>> = LazyLock::new(|| {
+static DEFAULT_KEYS_BY_TEXT: LazyLock<BTreeMap<String, MessageKey>> = LazyLock::new(|| {
     let english = Texts::english();
-    USUAL.into_iter().map(|key| (english.text(key.0), key)).collect()
+    DEFAULT_TEXT_KEYS.into_iter().map(|key| (english.text(key.0), key)).collect()
 });
 
-static LOCALES: LazyLock<Locales> = LazyLock::new(|| {
-    let layer = |(tag, source): &(&str, &'static str)| Some(Layer::new(tag.parse().ok()?, (*source).into()));
+static BUILT_IN_LOCALES: LazyLock<Locales> = LazyLock::new(|| {
+    let layer =
+        |(tag, source): &(&str, &'static str)| Some(CatalogueLayer::new(tag.parse().ok()?, (*source).into()));
     Locales::of(
-        BUILT_IN.iter().filter_map(layer).collect(),
+        BUILT_IN_SOURCES.iter().filter_map(layer).collect(),
         BTreeSet::new(),
         &LanguageSettings::default(),
         ClockZone::UTC,
@@ -85,7 +86,7 @@ static LOCALES: LazyLock<Locales> = LazyLock::new(|| {
 pub struct Texts {
     language: Arc<Language>,
     /// In order of preference: the first that has a text supplies it.
-    layers: Arc<[Arc<Layer>]>,
+    layers: Arc<[Arc<CatalogueLayer>]>,
     zone: ClockZone,
 }
 
@@ -95,7 +96,7 @@ pub struct Locales(Arc<LocaleSet>);
 
 struct LocaleSet {
     /// Of two in one language, the earlier takes precedence.
-    layers: Vec<Arc<Layer>>,
+    layers: Vec<Arc<CatalogueLayer>>,
     /// The languages of an operator's files, which are always offered.
     of_files: BTreeSet<Language>,
     offered: BTreeMap<Language, Texts>,
@@ -104,7 +105,7 @@ struct LocaleSet {
 
 /// The language that a visitor reads, and the one that they prefer.
 #[derive(Debug, Clone)]
-pub struct Spoken {
+pub struct Locale {
     pub texts: Texts,
     /// The language that the visitor chose or that the browser likes best, whether there are pages in it or not.
     pub wanted: Option<Language>,
@@ -122,17 +123,17 @@ pub struct LanguagePreferences<'r> {
 impl Locales {
     /// Whether a text of the configuration is one that the catalogues translate.
     pub fn is_built_in(text: &str) -> bool {
-        USUAL_IN_ENGLISH.contains_key(text)
+        DEFAULT_KEYS_BY_TEXT.contains_key(text)
     }
 
     /// The languages that come with the program.
     #[must_use]
     pub fn built_in() -> Self {
-        LOCALES.clone()
+        BUILT_IN_LOCALES.clone()
     }
 
     fn of(
-        layers: Vec<Arc<Layer>>,
+        layers: Vec<Arc<CatalogueLayer>>,
         of_files: BTreeSet<Language>,
         settings: &LanguageSettings,
         zone: ClockZone,
@@ -148,8 +149,9 @@ impl Locales {
     #[must_use]
     pub fn in_realm(&self, general: &GeneralSettings) -> Self {
         let own = general.languages.texts.iter();
-        let own =
-            own.map(|(language, texts)| Layer::new(language.clone(), realm_texts::catalogue(texts).into()));
+        let own = own.map(|(language, texts)| {
+            CatalogueLayer::new(language.clone(), realm_texts::catalogue(texts).into())
+        });
         let layers = own.chain(self.0.layers.iter().cloned()).collect();
         Self::of(layers, self.0.of_files.clone(), &general.languages, general.daily_tasks.zone())
     }
@@ -186,23 +188,23 @@ impl Locales {
 
     /// Chooses the language of a visitor: their own choice, or else the browser's favourite available language, or else the realm's,
     /// or else English.
-    pub fn choose(&self, wishes: LanguagePreferences<'_>) -> Spoken {
+    pub fn choose(&self, wishes: LanguagePreferences<'_>) -> Locale {
         let LanguagePreferences { chosen, accepted, usual } = wishes;
         let chosen = chosen.filter(|chosen| self.has(chosen));
         let wanted: Vec<Language> =
             chosen.into_iter().chain(accepted.map(Language::accepted).unwrap_or_default()).collect();
-        Spoken { texts: self.first_of(wanted.iter().chain(usual)), wanted: wanted.into_iter().next() }
+        Locale { texts: self.first_of(wanted.iter().chain(usual)), wanted: wanted.into_iter().next() }
     }
 }
 
-impl Spoken {
+impl Locale {
     pub fn english() -> Self {
         Self { texts: Texts::english(), wanted: None }
     }
 }
 
 impl Texts {
-    fn of(language: &Language, layers: &[Arc<Layer>], zone: ClockZone) -> Self {
+    fn of(language: &Language, layers: &[Arc<CatalogueLayer>], zone: ClockZone) -> Self {
         let last = Some(Language::english()).filter(|english| language.nearest().all(|one| one != *english));
         let of = |language: Language| layers.iter().filter(move |layer| layer.language == language).cloned();
         Self {
@@ -215,7 +217,7 @@ impl Texts {
     /// The program's own English, with times in UTC.
     #[expect(clippy::expect_used, reason = "English is built in")]
     pub fn english() -> Self {
-        LOCALES.nearest(&Language::english()).expect("the texts in English")
+        BUILT_IN_LOCALES.nearest(&Language::english()).expect("the texts in English")
     }
 
     pub fn language(&self) -> &Language {
@@ -256,14 +258,15 @@ impl Texts {
             ("hh", hour),
             ("mm", minute),
         ];
-        let written =
-            parts.iter().fold(self.text(Key("date-time").0), |form, (name, value)| form.replace(name, value));
+        let written = parts
+            .iter()
+            .fold(self.text(MessageKey("date-time").0), |form, (name, value)| form.replace(name, value));
         format!("{written} {}", self.zone)
     }
 
     /// A text from the configuration. If it is one that a new realm begins with, it is translated.
     pub fn written(&self, text: &str) -> String {
-        USUAL_IN_ENGLISH.get(text).map_or_else(|| text.to_owned(), |key| self.text(key.0))
+        DEFAULT_KEYS_BY_TEXT.get(text).map_or_else(|| text.to_owned(), |key| self.text(key.0))
     }
 
     /// The same for a text to which administrators may have added translations.
@@ -273,11 +276,12 @@ impl Texts {
 
     pub fn say(&self, message: &Message) -> String {
         match &message.0 {
-            MessageBody::Said(words) => words.clone().into_owned(),
+            MessageBody::Literal(words) => words.clone().into_owned(),
             MessageBody::Time(at) => self.time(*at),
             MessageBody::Keyed(key, values) => {
-                let say =
-                    |layer: &Arc<Layer>| layer.catalogue().say(key.0, values, |message| self.say(message));
+                let say = |layer: &Arc<CatalogueLayer>| {
+                    layer.catalogue().say(key.0, values, |message| self.say(message))
+                };
                 self.layers.iter().find_map(say).unwrap_or_default()
             }
         }

@@ -1,7 +1,7 @@
 //! Factors as methods: each is offered, asked for, counted and registered in the same way, wherever a user has to prove
 //! who they are. That is a step of a run, a call to the helpdesk, or the sign-in of a member of staff.
 //!
-//! A [`Claim`] says who is to be proved. A [`Method`] is a short dialogue about it. A new factor is a variant of
+//! A [`IdentityClaim`] says who is to be proved. A [`FactorMethod`] is a short dialogue about it. A new factor is a variant of
 //! [`Factor`], a file here and a line in [`method`].
 //!
 //! Invariants: an attempt is counted before anything is checked; what proves a claim is bound to its session, or used up
@@ -11,12 +11,13 @@
 mod app;
 mod claim;
 pub mod credential_changes;
+pub mod credential_emails;
 pub mod credentials;
+pub mod diagnostics;
 pub mod exchanges;
 pub(crate) mod factor_status;
 pub mod guard;
 mod identity;
-pub mod method_mails;
 pub mod openid;
 pub mod passcodes;
 pub(crate) mod passkey;
@@ -26,15 +27,14 @@ mod radius;
 mod recovery_codes;
 pub(crate) mod revocation;
 pub(crate) mod staff_passcode;
-pub mod trial;
 
-pub use claim::{Claim, FactorOwner, Position};
+pub use claim::{DialogueState, FactorOwner, IdentityClaim};
 pub(crate) use provider::{TextMessage, send_text};
 
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Message, Texts};
-use crate::visitor::Form;
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{Message, MessageKey, Texts};
+use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
 use guard::ChangePermit;
@@ -46,18 +46,18 @@ use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ExchangeId;
 
 /// The `kind` of the forms of all methods.
-pub(crate) const KIND: &str = "AuthenticateWithFactor";
+pub(crate) const AUTH_FORM_KIND: &str = "AuthenticateWithFactor";
 /// The `kind` of the forms that register a credential.
-pub(crate) const REGISTRATION: &str = "RegisterMethods";
+pub(crate) const REGISTRATION_FORM_KIND: &str = "RegisterMethods";
 
 /// One or more pages that prove a claim or register a credential.
 #[async_trait]
-pub trait Dialogue: Send + Sync {
+pub trait MethodDialogue: Send + Sync {
     /// The page at the claim's position. This counts, sends and changes nothing.
-    async fn form(&self, claim: &Claim<'_>) -> Result<StepForm, Failure>;
+    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError>;
 
     /// Handles the form. Callers use [`submit`].
-    async fn take(&self, claim: &Claim<'_>, form: &Form) -> Result<MethodOutcome, Failure>;
+    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError>;
 
     /// Whether it can prove a user who has no credential in the realm.
     fn is_outside_factor(&self) -> bool {
@@ -66,7 +66,7 @@ pub trait Dialogue: Send + Sync {
 }
 
 #[async_trait]
-pub trait Method: Dialogue {
+pub trait FactorMethod: MethodDialogue {
     /// Its entry in a choice of methods.
     fn label(&self, texts: &Texts) -> String;
 
@@ -74,39 +74,44 @@ pub trait Method: Dialogue {
     fn preview(&self, texts: &Texts) -> StepForm;
 
     /// Whether the user has what it needs. Only a visitor who has passed a proof may learn this.
-    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, Failure>;
+    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError>;
 }
 
-/// The result of a form. After any result but `Done` the caller moves the claim on with [`Position::after`].
+/// The result of a form. After any result but `Done` the caller moves the claim on with [`DialogueState::after`].
 pub enum MethodOutcome {
     /// The claim is proved, or the credential is registered.
     Done,
     /// The same page is shown again.
-    Wrong(Problems),
+    Rejected(FieldErrors),
     /// Another page follows, about this exchange. `None` leads back to the first page.
     Next(Option<ExchangeId>),
 }
 
 impl MethodOutcome {
     pub(crate) fn wrong(field: &str, message: impl Into<Message>) -> Self {
-        let mut problems = Problems::default();
+        let mut problems = FieldErrors::default();
         problems.add(field, message);
-        Self::Wrong(problems)
+        Self::Rejected(problems)
     }
 }
 
 /// The one place that names every factor. Fails if its settings were removed since the user began.
-pub fn method<'s>(factor: &Factor, settings: &'s FactorSettings) -> Result<Box<dyn Method + 's>, Failure> {
-    let method: Option<Box<dyn Method>> = match factor {
-        Factor::App => Some(Box::new(app::AppCode)),
-        Factor::Passkey => passkey::Passkeys::of(settings).map(|passkeys| Box::new(passkeys) as _),
-        Factor::RecoveryCode => Some(Box::new(recovery_codes::RecoveryCode)),
-        Factor::Radius => settings.radius.as_ref().map(|one| Box::new(radius::RadiusCode(one)) as _),
+pub fn method<'s>(
+    factor: &Factor,
+    settings: &'s FactorSettings,
+) -> Result<Box<dyn FactorMethod + 's>, AppError> {
+    let method: Option<Box<dyn FactorMethod>> = match factor {
+        Factor::App => Some(Box::new(app::AppMethod)),
+        Factor::Passkey => passkey::PasskeyMethod::of(settings).map(|passkeys| Box::new(passkeys) as _),
+        Factor::RecoveryCode => Some(Box::new(recovery_codes::RecoveryCodeMethod)),
+        Factor::Radius => settings.radius.as_ref().map(|one| Box::new(radius::RadiusMethod(one)) as _),
 
-        Factor::Provider(name) => settings.provider(name).map(|one| Box::new(provider::Messages(one)) as _),
+        Factor::Provider(name) => {
+            settings.provider(name).map(|one| Box::new(provider::ProviderMethod(one)) as _)
+        }
 
         Factor::Identity(name) => {
-            RealmIssuer::named(name, settings).map(|at| Box::new(identity::OutsideIdentity(at)) as _)
+            RealmIssuer::named(name, settings).map(|at| Box::new(identity::OpenIdMethod(at)) as _)
         }
     };
     method.ok_or_else(gone)
@@ -117,13 +122,15 @@ pub(crate) fn enrolment(
     kind: CredentialKind,
     settings: &FactorSettings,
     permit: ChangePermit,
-) -> Result<Box<dyn Dialogue + '_>, Failure> {
-    let enrolment: Option<Box<dyn Dialogue>> = match kind {
-        CredentialKind::App => Some(Box::new(app::NewApp(permit))),
-        CredentialKind::Passkey => passkey::Passkeys::of(settings)
-            .map(|passkeys| Box::new(passkey::NewPasskey(passkeys, permit)) as _),
-        CredentialKind::RecoveryCodes => Some(Box::new(recovery_codes::NewCodes(permit))),
-        CredentialKind::Phone => phone::NewPhone::of(settings, permit).map(|phone| Box::new(phone) as _),
+) -> Result<Box<dyn MethodDialogue + '_>, AppError> {
+    let enrolment: Option<Box<dyn MethodDialogue>> = match kind {
+        CredentialKind::App => Some(Box::new(app::AppRegistration(permit))),
+        CredentialKind::Passkey => passkey::PasskeyMethod::of(settings)
+            .map(|passkeys| Box::new(passkey::PasskeyRegistration(passkeys, permit)) as _),
+        CredentialKind::RecoveryCodes => Some(Box::new(recovery_codes::RecoveryCodeRegistration(permit))),
+        CredentialKind::Phone => {
+            phone::PhoneRegistration::of(settings, permit).map(|phone| Box::new(phone) as _)
+        }
     };
     enrolment.ok_or_else(gone)
 }
@@ -145,10 +152,10 @@ pub fn credential_of(factor: &Factor, settings: &FactorSettings) -> Option<Crede
 /// Hands a form to a dialogue. If an outside service fails, the user reads that on the same page, and can try again or
 /// choose another method.
 pub async fn submit(
-    dialogue: &dyn Dialogue,
-    claim: &Claim<'_>,
-    form: &Form,
-) -> Result<MethodOutcome, Failure> {
+    dialogue: &dyn MethodDialogue,
+    claim: &IdentityClaim<'_>,
+    form: &FormData,
+) -> Result<MethodOutcome, AppError> {
     match dialogue.take(claim, form).await {
         Err(failure) if failure.code == ErrorCode::ServiceFailed => {
             if failure.cause.is_some() {
@@ -164,6 +171,6 @@ pub async fn submit(
     }
 }
 
-fn gone() -> Failure {
-    Failure::new(ErrorCode::SessionExpired).saying(Key("method-gone"))
+fn gone() -> AppError {
+    AppError::new(ErrorCode::SessionExpired).saying(MessageKey("method-gone"))
 }

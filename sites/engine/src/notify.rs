@@ -3,16 +3,17 @@
 //! Invariants: a mail is only about a user who proved who they are, their namesake, or one whom the helpdesk or a daily task selected,
 //! so that neither a mail nor the time to queue it reveals who has an account; a task never fails because a mail could not be written.
 
-use crate::failure::Failure;
-use crate::locale::Key;
-use crate::locale::mail::words;
+use crate::error::AppError;
+use crate::locale::MessageKey;
+use crate::locale::email::words;
 use crate::ports::Ports;
 use crate::users::{self, DirectoryMatch};
-use passquorum_domain::authentication::mail_code::{MailCodeText, SealedMail};
+use passquorum_domain::authentication::email_code::{EmailCodeText, SealedEmail};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
-use passquorum_domain::mail::{
-    Mail, MailAddress, MailSettings, MailTemplate, Notices, Parameter, Parameters, QueuedMail,
+use passquorum_domain::email::{
+    EmailAddress, EmailMessage, EmailParameter, EmailParameters, EmailSettings, EmailTemplate,
+    NoticeRecipients, QueuedEmail,
 };
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{NotificationEvent, WorkflowKind};
@@ -23,9 +24,9 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::{KeyedHash, MailId};
+use passquorum_domain::types::ids::{EmailId, KeyedHash};
 use passquorum_domain::types::language::Language;
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -34,28 +35,28 @@ use tokio::time::timeout;
 use zeroize::Zeroizing;
 
 /// After this time a test mail is no longer sent.
-const TEST_LIFE: Span = Span::hours(1);
+const TEST_EMAIL_TTL: Span = Span::hours(1);
 /// How long a user's task waits for the directory to return their mail address.
-const LOOK_UP: Duration = Duration::from_secs(3);
+const LOOKUP_TIMEOUT: Duration = Duration::from_secs(3);
 
 /// A notification about the end of a task, before the task runs.
-pub struct Notice {
+pub struct TaskNotification {
     config: Arc<RealmConfig>,
-    notices: Notices,
+    notices: NoticeRecipients,
     user: UserRef,
     subject: KeyedHash,
     actor: Actor,
     task: String,
-    done: MailTemplate,
+    done: EmailTemplate,
     /// The kind of notification, if the task succeeds.
     event: NotificationEvent,
     /// The kinds that users may turn off.
     optional: BTreeSet<NotificationEvent>,
     /// The mail to the user about a failure. None if an operator sees the failure instead.
-    failed: Option<MailTemplate>,
+    failed: Option<EmailTemplate>,
     language: Option<Language>,
     /// The private address that the task removes.
-    former: Option<MailAddress>,
+    former: Option<EmailAddress>,
     record: Option<UserRecord>,
 }
 
@@ -63,7 +64,7 @@ pub struct Notice {
 pub struct NotifiedTask<'a> {
     pub policy: &'a ManagementPolicy,
     /// Who gets a mail.
-    pub notices: Notices,
+    pub notices: NoticeRecipients,
     /// The change in the directory.
     pub action: TicketKind,
     pub kind: WorkflowKind,
@@ -75,17 +76,17 @@ pub struct NotifiedTask<'a> {
 pub fn required(
     config: &RealmConfig,
     policy: &ManagementPolicy,
-    notices: Notices,
+    notices: NoticeRecipients,
     record: &UserRecord,
-) -> Result<(), Failure> {
+) -> Result<(), AppError> {
     let is_notified = || config.general.mail.is_some() && notices.user && address(record).is_some();
     if !policy.safeguards.require_notification || is_notified() {
         return Ok(());
     }
-    Err(Failure::new(ErrorCode::Forbidden).saying(Key("reset-needs-notification")))
+    Err(AppError::new(ErrorCode::Forbidden).saying(MessageKey("reset-needs-notification")))
 }
 
-impl Notice {
+impl TaskNotification {
     /// Prepares the notification about a user's own task. Returns none if nobody gets a mail about it.
     pub fn of(
         config: &Arc<RealmConfig>,
@@ -115,20 +116,20 @@ impl Notice {
             actor: Actor::User(subject),
             task: task.name.to_owned(),
             done: match task.action {
-                TicketKind::Reset => MailTemplate::PasswordReset,
-                TicketKind::Change => MailTemplate::PasswordChanged,
-                TicketKind::Unlock => MailTemplate::AccountUnlocked,
-                TicketKind::WriteProfile if task.kind == WorkflowKind::Register => MailTemplate::Registered,
-                TicketKind::WriteProfile => MailTemplate::ProfileChanged,
-                TicketKind::WritePrivateAddress => MailTemplate::PrivateAddressChanged,
+                TicketKind::Reset => EmailTemplate::PasswordReset,
+                TicketKind::Change => EmailTemplate::PasswordChanged,
+                TicketKind::Unlock => EmailTemplate::AccountUnlocked,
+                TicketKind::WriteProfile if task.kind == WorkflowKind::Register => EmailTemplate::Registered,
+                TicketKind::WriteProfile => EmailTemplate::ProfileChanged,
+                TicketKind::WritePrivateAddress => EmailTemplate::PrivateAddressChanged,
                 TicketKind::Enable
                 | TicketKind::MustChange
                 | TicketKind::EnforceUpdate
                 | TicketKind::RunCommand
                 | TicketKind::ConnectedPassword
-                | TicketKind::HelpdeskWorkflow => MailTemplate::TaskDone,
+                | TicketKind::HelpdeskWorkflow => EmailTemplate::TaskDone,
             },
-            failed: Some(MailTemplate::TaskFailed),
+            failed: Some(EmailTemplate::TaskFailed),
             language: task.language.cloned(),
             former: None,
             record: None,
@@ -143,7 +144,7 @@ impl Notice {
         subject: KeyedHash,
         actor: Actor,
         task: &str,
-        done: MailTemplate,
+        done: EmailTemplate,
     ) -> Option<Self> {
         config.general.mail.as_ref()?;
         let notices = policy.notices;
@@ -166,7 +167,7 @@ impl Notice {
 
     /// Also notifies the private address that the task removes. An attacker who took the account over can read its mailbox at work and turn
     /// other notifications off.
-    pub fn also_to(self, former: Option<MailAddress>) -> Self {
+    pub fn also_to(self, former: Option<EmailAddress>) -> Self {
         Self { former, ..self }
     }
 
@@ -183,19 +184,19 @@ impl Notice {
     }
 
     /// Reads the user's mail address. This happens before the task, so that after it only the log is needed.
-    pub async fn look_up(mut self, ports: &Ports) -> Option<Letter> {
+    pub async fn look_up(mut self, ports: &Ports) -> Option<PreparedNotification> {
         let record = match self.record.take() {
             Some(record) => record,
             None => account(ports, &self.user).await?,
         };
-        Some(Letter { record, notice: self })
+        Some(PreparedNotification { record, notice: self })
     }
 }
 
 /// Reads the account that a mail is about. Errors are only logged.
 async fn account(ports: &Ports, user: &UserRef) -> Option<UserRecord> {
     let read = async { ports.directories.open(user.connection).await?.read(user).await };
-    match timeout(LOOK_UP, read).await {
+    match timeout(LOOKUP_TIMEOUT, read).await {
         Ok(Ok(record)) => Some(record),
         Ok(Err(error)) => {
             tracing::warn!(%error, "cannot notify the user by mail: the directory did not return their account");
@@ -209,23 +210,23 @@ async fn account(ports: &Ports, user: &UserRef) -> Option<UserRecord> {
 }
 
 /// A notification that only lacks the outcome of the task.
-pub struct Letter {
-    notice: Notice,
+pub struct PreparedNotification {
+    notice: TaskNotification,
     record: UserRecord,
 }
 
-impl Letter {
+impl PreparedNotification {
     /// Queues the mails about the outcome of the task. Errors are only logged.
     pub async fn queue(self, ports: &Ports, result: Result<(), ErrorCode>) {
         let Self { notice, record } = &self;
         let (to_user, to_administrators, reason) = match result {
-            Ok(()) => (Some(notice.done), MailTemplate::AdministratorDone, None),
+            Ok(()) => (Some(notice.done), EmailTemplate::AdministratorDone, None),
             // The page tells the user at once to choose another password.
             Err(ErrorCode::PasswordPolicy) => return,
-            Err(code) => (notice.failed, MailTemplate::AdministratorFailed, Some(code)),
+            Err(code) => (notice.failed, EmailTemplate::AdministratorFailed, Some(code)),
         };
-        let values =
-            about(ports, record, &notice.task).with(Parameter::Reason, reason.map_or("", ErrorCode::as_str));
+        let values = about(ports, record, &notice.task)
+            .with(EmailParameter::Reason, reason.map_or("", ErrorCode::as_str));
         let Some(settings) = &notice.config.general.mail else { return };
         let actor = || notice.actor.clone();
         let event = if result.is_ok() { notice.event } else { NotificationEvent::Failure };
@@ -242,7 +243,7 @@ impl Letter {
             && let Some(former) = notice.former.clone()
         {
             let draft = EmailDraft {
-                template: MailTemplate::PrivateAddressChanged,
+                template: EmailTemplate::PrivateAddressChanged,
                 language: notice.language.as_ref(),
                 values: &values,
             };
@@ -265,11 +266,13 @@ pub async fn helped(
     record: &UserRecord,
     subject: KeyedHash,
     task: &str,
-    done: MailTemplate,
+    done: EmailTemplate,
 ) {
     let Some(config) = ports.local_config() else { return };
-    if let Some(notice) = Notice::by_helpdesk(&config, policy, &record.user, subject, actor, task, done) {
-        Letter { notice, record: record.clone() }.queue(ports, Ok(())).await;
+    if let Some(notice) =
+        TaskNotification::by_helpdesk(&config, policy, &record.user, subject, actor, task, done)
+    {
+        PreparedNotification { notice, record: record.clone() }.queue(ports, Ok(())).await;
     }
 }
 
@@ -281,7 +284,7 @@ pub(crate) async fn report_connected_reset(ports: &Ports, actor: Actor, owner: &
     let Some(to) = address(owner) else { return };
     let subject = users::subject(ports, &owner.user).ok();
     let values = about(ports, owner, task);
-    let draft = EmailDraft { template: MailTemplate::PasswordReset, language: None, values: &values };
+    let draft = EmailDraft { template: EmailTemplate::PasswordReset, language: None, values: &values };
     queue_or_log(ports, settings, actor, to, subject, draft).await;
 }
 
@@ -302,23 +305,23 @@ pub fn wants_reminders(ports: &Ports, policy: &ManagementPolicy, subject: KeyedH
 
 pub struct EmailRecipient<'a> {
     pub record: &'a UserRecord,
-    pub address: MailAddress,
+    pub address: EmailAddress,
     pub language: Option<&'a Language>,
 }
 
 /// Writes and seals an invitation or reminder with this id.
 pub fn reminder(
     ports: &Ports,
-    settings: &MailSettings,
+    settings: &EmailSettings,
     recipient: EmailRecipient<'_>,
-    id: MailId,
-    template: MailTemplate,
+    id: EmailId,
+    template: EmailTemplate,
     expires: Option<Timestamp>,
-) -> Result<Sealed, Failure> {
+) -> Result<Sealed, AppError> {
     let EmailRecipient { record, address, language } = recipient;
     let values = expires
         .into_iter()
-        .fold(about(ports, record, ""), |values, at| values.with_time(Parameter::Expires, at));
+        .fold(about(ports, record, ""), |values, at| values.with_time(EmailParameter::Expires, at));
     written_as(id, ports, settings, address, EmailDraft { template, language, values: &values })
 }
 
@@ -332,28 +335,32 @@ pub async fn preferred_language(matched: &DirectoryMatch) -> Result<Option<Langu
 /// Writes the mail that brings a user's code to an address.
 pub fn code(
     ports: &Ports,
-    settings: &MailSettings,
+    settings: &EmailSettings,
     recipient: EmailRecipient<'_>,
-    template: MailTemplate,
+    template: EmailTemplate,
     task: &str,
-    code: &MailCodeText,
-) -> Result<SealedMail, Failure> {
+    code: &EmailCodeText,
+) -> Result<SealedEmail, AppError> {
     let EmailRecipient { record, address, language } = recipient;
-    let values = about(ports, record, task).with(Parameter::Code, code.expose());
+    let values = about(ports, record, task).with(EmailParameter::Code, code.expose());
     let (id, content) =
         written(ports, settings, address, EmailDraft { template, language, values: &values })?;
-    Ok(SealedMail { id, content })
+    Ok(SealedEmail { id, content })
 }
 
 /// Writes a mail that tests the mail servers.
-pub fn test(ports: &Ports, settings: &MailSettings, to: MailAddress) -> Result<(MailId, Action), Failure> {
+pub fn test(
+    ports: &Ports,
+    settings: &EmailSettings,
+    to: EmailAddress,
+) -> Result<(EmailId, Action), AppError> {
     let values = everywhere(ports);
-    let draft = EmailDraft { template: MailTemplate::Test, language: None, values: &values };
-    compose(ports, settings, to, None, draft, TEST_LIFE)
+    let draft = EmailDraft { template: EmailTemplate::Test, language: None, values: &values };
+    compose(ports, settings, to, None, draft, TEST_EMAIL_TTL)
 }
 
 /// The mail address of a user, if the directory has a valid one.
-pub fn address(record: &UserRecord) -> Option<MailAddress> {
+pub fn address(record: &UserRecord) -> Option<EmailAddress> {
     let mail = record.mail.as_deref()?;
     let address = mail.parse().ok();
     if address.is_none() {
@@ -362,40 +369,40 @@ pub fn address(record: &UserRecord) -> Option<MailAddress> {
     address
 }
 
-fn everywhere(ports: &Ports) -> Parameters {
+fn everywhere(ports: &Ports) -> EmailParameters {
     let state = ports.consensus.local();
     let site = state.instance(ports.consensus.node()).map_or("", |node| node.site_url.as_str());
-    Parameters::default()
-        .with_time(Parameter::Time, ports.now())
-        .with(Parameter::Organisation, &ports.organisation())
-        .with(Parameter::Site, site)
+    EmailParameters::default()
+        .with_time(EmailParameter::Time, ports.now())
+        .with(EmailParameter::Organisation, &ports.organisation())
+        .with(EmailParameter::Site, site)
 }
 
-pub(crate) fn about(ports: &Ports, record: &UserRecord, task: &str) -> Parameters {
+pub(crate) fn about(ports: &Ports, record: &UserRecord, task: &str) -> EmailParameters {
     everywhere(ports)
-        .with(Parameter::UserName, &record.display_name)
-        .with(Parameter::Account, &record.account)
-        .with(Parameter::Task, task)
+        .with(EmailParameter::UserName, &record.display_name)
+        .with(EmailParameter::Account, &record.account)
+        .with(EmailParameter::Task, task)
 }
 
 /// An email before its template is filled in.
 #[derive(Clone, Copy)]
 pub(crate) struct EmailDraft<'a> {
-    pub(crate) template: MailTemplate,
+    pub(crate) template: EmailTemplate,
     pub(crate) language: Option<&'a Language>,
-    pub(crate) values: &'a Parameters,
+    pub(crate) values: &'a EmailParameters,
 }
 
 async fn queue_or_log(
     ports: &Ports,
-    settings: &MailSettings,
+    settings: &EmailSettings,
     actor: Actor,
-    to: MailAddress,
+    to: EmailAddress,
     subject: Option<KeyedHash>,
     draft: EmailDraft<'_>,
 ) {
     let queued = async {
-        let (id, action) = compose(ports, settings, to, subject, draft, QueuedMail::NOTICE_LIFE)?;
+        let (id, action) = compose(ports, settings, to, subject, draft, QueuedEmail::NOTICE_LIFETIME)?;
         ports.commit(actor, action).await.map(|_| id)
     };
     if let Err(failure) = queued.await {
@@ -406,37 +413,37 @@ async fn queue_or_log(
 /// Writes and seals a mail, for the outbox.
 fn compose(
     ports: &Ports,
-    settings: &MailSettings,
-    to: MailAddress,
+    settings: &EmailSettings,
+    to: EmailAddress,
     subject: Option<KeyedHash>,
     draft: EmailDraft<'_>,
     life: Span,
-) -> Result<(MailId, Action), Failure> {
+) -> Result<(EmailId, Action), AppError> {
     let (id, content) = written(ports, settings, to, draft)?;
     Ok((id, Action::QueueMail { id, subject, content, not_after: ports.now().plus(life) }))
 }
 
 fn written(
     ports: &Ports,
-    settings: &MailSettings,
-    to: MailAddress,
+    settings: &EmailSettings,
+    to: EmailAddress,
     draft: EmailDraft<'_>,
-) -> Result<(MailId, Sealed), Failure> {
-    let id = MailId(fresh_uuid(&*ports.entropy));
+) -> Result<(EmailId, Sealed), AppError> {
+    let id = EmailId(fresh_uuid(&*ports.entropy));
     Ok((id, written_as(id, ports, settings, to, draft)?))
 }
 
 pub(crate) fn written_as(
-    id: MailId,
+    id: EmailId,
     ports: &Ports,
-    settings: &MailSettings,
-    to: MailAddress,
+    settings: &EmailSettings,
+    to: EmailAddress,
     draft: EmailDraft<'_>,
-) -> Result<Sealed, Failure> {
+) -> Result<Sealed, AppError> {
     let written_at = ports.now();
     let config = ports.local_config().ok_or(Rejection::NoRealm)?;
     let words = words(&config.general, settings, draft.template, draft.language, draft.values);
-    let mail = Mail {
+    let mail = EmailMessage {
         to,
         message_id: format!("{}@{}", id.0.simple(), settings.sender.domain()),
         written_at,
@@ -445,6 +452,6 @@ pub(crate) fn written_as(
         text: words.text,
         html: words.html,
     };
-    let clear = Zeroizing::new(serde_json::to_vec(&mail).map_err(Failure::internal)?);
-    Ok(ports.vault.seal(Purpose::Mail, id.0.as_bytes(), &clear)?)
+    let clear = Zeroizing::new(serde_json::to_vec(&mail).map_err(AppError::internal)?);
+    Ok(ports.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), &clear)?)
 }

@@ -4,34 +4,34 @@
 //! Invariants: whatever speaks against a response is found before the password is set; a response is committed only after the
 //! directory has taken the password, and shown only after it is committed; only the run that asked reads it again.
 
-pub mod fleet;
+pub mod management;
 pub mod spelling;
 
 use crate::app::App;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Message};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{Message, MessageKey};
 use crate::ports::Ports;
-use crate::visitor::Form;
+use crate::visitor::FormData;
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::directory::{Computer, ComputerName, UserRecord};
-use passquorum_domain::state::State;
+use passquorum_domain::directory::{ComputerAccount, ComputerName, UserRecord};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::offline::{ChallengeRef, OfflineChange, OfflineKey, Unanswerable};
+use passquorum_domain::state::offline::{ChallengeRef, ChallengeRefusal, OfflineChange, OfflineKey};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
-use passquorum_domain::types::sealed::Purpose;
-use passquorum_offline::code::{Challenge, CodeError, Response};
+use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_offline::code::{Challenge, CodeError, ResponseCode};
 use passquorum_offline::keys::{PublicKey, SecretKey};
-use passquorum_offline::pairing::Pairing;
+use passquorum_offline::pairing::PairingKey;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 /// The fields of a form, and the parameters of the link in a computer's QR code.
-pub const COMPUTER: &str = "computer";
-pub const CHALLENGE: &str = "challenge";
+pub const COMPUTER_FIELD: &str = "computer";
+pub const CHALLENGE_FIELD: &str = "challenge";
 
 /// What a computer shows.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -39,22 +39,23 @@ pub struct OfflineChallenge(pub ComputerName, pub Challenge);
 
 impl OfflineChallenge {
     /// Returns none if the form has errors or no challenge.
-    pub fn read(form: &Form, problems: &mut Problems) -> Option<Self> {
-        let typed = form.text(CHALLENGE).filter(|typed| !typed.trim().is_empty())?;
-        let computer = ComputerName::parse(form.text(COMPUTER).unwrap_or(""));
-        let computer = problems.take(COMPUTER, computer.map_err(|_| Key("offline-name-invalid")));
+    pub fn read(form: &FormData, problems: &mut FieldErrors) -> Option<Self> {
+        let typed = form.text(CHALLENGE_FIELD).filter(|typed| !typed.trim().is_empty())?;
+        let computer = ComputerName::parse(form.text(COMPUTER_FIELD).unwrap_or(""));
+        let computer =
+            problems.take(COMPUTER_FIELD, computer.map_err(|_| MessageKey("offline-name-invalid")));
         let challenge = typed.parse().map_err(|error| match error {
-            CodeError::Length { .. } => Key("offline-challenge-length"),
-            CodeError::Letter(_) | CodeError::Mistyped => Key("offline-challenge-mistyped"),
+            CodeError::Length { .. } => MessageKey("offline-challenge-length"),
+            CodeError::InvalidChar(_) | CodeError::Mistyped => MessageKey("offline-challenge-mistyped"),
         });
         computer
-            .zip(problems.take(CHALLENGE, challenge))
+            .zip(problems.take(CHALLENGE_FIELD, challenge))
             .map(|(computer, challenge)| Self(computer, challenge))
     }
 }
 
 /// Who asks for a response.
-pub struct Asker<'a> {
+pub struct OfflineRequester<'a> {
     pub actor: Actor,
     pub user: &'a UserRecord,
     pub subject: KeyedHash,
@@ -64,16 +65,16 @@ pub struct Asker<'a> {
     pub note: String,
 }
 
-pub enum Prepared {
+pub enum PreparedResponse {
     /// The password may be set now.
     New(Box<PendingResponse>),
     /// This run has set this password and got this response before.
-    Repeated(Response),
+    Repeated(ResponseCode),
 }
 
 /// A response that must not be shown yet.
 pub struct PendingResponse {
-    response: Response,
+    response: ResponseCode,
     actor: Actor,
     change: OfflineChange,
     note: String,
@@ -83,43 +84,47 @@ pub struct PendingResponse {
 pub async fn commit(
     pending: Option<Box<PendingResponse>>,
     ports: &Ports,
-) -> Result<Option<Response>, Failure> {
+) -> Result<Option<ResponseCode>, AppError> {
     let Some(pending) = pending else { return Ok(None) };
     let PendingResponse { response, actor, change, note } = *pending;
     let committed =
         async { ports.commit_with(actor, Action::Offline(change), Some(ports.seal_detail(&note)?)).await };
     match committed.await {
         Ok(_) => Ok(Some(response)),
-        Err(failure) => {
-            Err(Failure::new(ErrorCode::UnknownOutcome).saying(Key("offline-no-response")).because(failure))
-        }
+        Err(failure) => Err(AppError::new(ErrorCode::UnknownOutcome)
+            .saying(MessageKey("offline-no-response"))
+            .because(failure)),
     }
 }
 
 /// Why there is no response.
 #[derive(Debug, Clone, Copy)]
-enum Refusal {
+enum OfflineRefusal {
     AccountClosed,
     OtherDomain,
     NotAllowed,
     NotEnrolled,
     OtherComputer,
-    Realm(Unanswerable),
+    Realm(ChallengeRefusal),
 }
 
-impl Refusal {
+impl OfflineRefusal {
     fn problem(self) -> (&'static str, Message) {
         match self {
-            Self::AccountClosed => (CHALLENGE, Key("offline-account-closed").into()),
-            Self::OtherDomain => (CHALLENGE, Key("offline-not-for-you").into()),
-            Self::NotAllowed => (COMPUTER, Key("offline-not-allowed").into()),
-            Self::NotEnrolled => (COMPUTER, Key("offline-not-enrolled").into()),
-            Self::OtherComputer => (CHALLENGE, Key("offline-other-computer").into()),
-            Self::Realm(Unanswerable::Revoked) => (COMPUTER, Key("offline-revoked").into()),
-            Self::Realm(Unanswerable::UnknownKey) => (COMPUTER, Key("offline-unknown-key").into()),
-            Self::Realm(Unanswerable::Answered) => (CHALLENGE, Key("offline-answered").into()),
-            Self::Realm(Unanswerable::Closed { until }) => {
-                (CHALLENGE, Key("offline-restored").with("until", until))
+            Self::AccountClosed => (CHALLENGE_FIELD, MessageKey("offline-account-closed").into()),
+            Self::OtherDomain => (CHALLENGE_FIELD, MessageKey("offline-not-for-you").into()),
+            Self::NotAllowed => (COMPUTER_FIELD, MessageKey("offline-not-allowed").into()),
+            Self::NotEnrolled => (COMPUTER_FIELD, MessageKey("offline-not-enrolled").into()),
+            Self::OtherComputer => (CHALLENGE_FIELD, MessageKey("offline-other-computer").into()),
+            Self::Realm(ChallengeRefusal::Revoked) => (COMPUTER_FIELD, MessageKey("offline-revoked").into()),
+            Self::Realm(ChallengeRefusal::UnknownKey) => {
+                (COMPUTER_FIELD, MessageKey("offline-unknown-key").into())
+            }
+            Self::Realm(ChallengeRefusal::AlreadyUsed) => {
+                (CHALLENGE_FIELD, MessageKey("offline-answered").into())
+            }
+            Self::Realm(ChallengeRefusal::Closed { until }) => {
+                (CHALLENGE_FIELD, MessageKey("offline-restored").with("until", until))
             }
         }
     }
@@ -128,11 +133,11 @@ impl Refusal {
 /// Calculates the response for a new password. Returns none, with a problem, if the realm gives none.
 pub async fn prepare(
     app: &App,
-    asker: Asker<'_>,
+    asker: OfflineRequester<'_>,
     asked: &OfflineChallenge,
     new: &Password,
-    problems: &mut Problems,
-) -> Result<Option<Prepared>, Failure> {
+    problems: &mut FieldErrors,
+) -> Result<Option<PreparedResponse>, AppError> {
     let note = format!("{}, for the computer {}", asker.note, asked.0);
     match calculate(app, &asker, asked, new, &note).await? {
         Ok(prepared) => Ok(Some(prepared)),
@@ -148,26 +153,26 @@ pub async fn prepare(
 
 async fn calculate(
     app: &App,
-    asker: &Asker<'_>,
+    asker: &OfflineRequester<'_>,
     &OfflineChallenge(ref name, challenge): &OfflineChallenge,
     new: &Password,
     note: &str,
-) -> Result<Result<Prepared, Refusal>, Failure> {
+) -> Result<Result<PreparedResponse, OfflineRefusal>, AppError> {
     let ports = &app.ports;
     if asker.user.status.disabled || asker.user.status.expired {
-        return Ok(Err(Refusal::AccountClosed));
+        return Ok(Err(OfflineRefusal::AccountClosed));
     }
     let state = ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     // The administrators of another domain could give an account there the GUID of any user here.
     let is_users = |domain: &ConnectionId| config.is_one_domain(*domain, asker.user.user.connection);
     let Some(domain) = config.general.offline_domain().filter(is_users) else {
-        return Ok(Err(Refusal::OtherDomain));
+        return Ok(Err(OfflineRefusal::OtherDomain));
     };
     let computer =
         ports.directories.open(domain).await?.computer(name, &config.general.offline.computers).await?;
     let Some(computer) = computer.filter(|computer| computer.is_member && !computer.is_disabled) else {
-        return Ok(Err(Refusal::NotAllowed));
+        return Ok(Err(OfflineRefusal::NotAllowed));
     };
     let (key, pairing) = match pairing_of(ports, &state, &computer, challenge)? {
         Ok(found) => found,
@@ -176,22 +181,23 @@ async fn calculate(
     let user = Uuid::from_bytes_le(asker.user.user.guid.0);
     let new = new.clone();
     let response = app.hasher.run(move || pairing.response(challenge, user, new.expose())).await?;
-    let response = response.map_err(Failure::internal)?;
+    let response = response.map_err(AppError::internal)?;
     let named = [&computer.guid.0, challenge.letters().as_bytes()].concat();
-    let hash = ports.vault.keyed_hash(Purpose::OfflineResponse, &named)?;
+    let hash = ports.vault.keyed_hash(KeyPurpose::OfflineResponse, &named)?;
     let challenge = ChallengeRef { computer: computer.guid, key, hash };
     Ok(match state.offline().obstacle(&challenge, ports.now()) {
-        Some(Unanswerable::Answered) if kept(ports, &state, asker.run)? == Some(response) => {
-            Ok(Prepared::Repeated(response))
+        Some(ChallengeRefusal::AlreadyUsed) if kept(ports, &state, asker.run)? == Some(response) => {
+            Ok(PreparedResponse::Repeated(response))
         }
-        Some(obstacle) => Err(Refusal::Realm(obstacle)),
+        Some(obstacle) => Err(OfflineRefusal::Realm(obstacle)),
         None => {
-            let Asker { subject, run, .. } = *asker;
-            let sealed = ports.vault.seal(Purpose::OfflineResponse, &run.0, response.letters().as_bytes())?;
+            let OfflineRequester { subject, run, .. } = *asker;
+            let sealed =
+                ports.vault.seal(KeyPurpose::OfflineResponse, &run.0, response.letters().as_bytes())?;
             let change = OfflineChange::Answer { challenge, subject, run, response: sealed };
             let actor = asker.actor.clone();
             let note = note.to_owned();
-            Ok(Prepared::New(Box::new(PendingResponse { response, actor, change, note })))
+            Ok(PreparedResponse::New(Box::new(PendingResponse { response, actor, change, note })))
         }
     })
 }
@@ -199,20 +205,21 @@ async fn calculate(
 /// The keys with which the computer made this challenge.
 fn pairing_of(
     ports: &Ports,
-    state: &State,
-    computer: &Computer,
+    state: &RealmState,
+    computer: &ComputerAccount,
     challenge: Challenge,
-) -> Result<Result<(PublicKey, Pairing), Refusal>, Failure> {
-    let Some(enrolment) = &computer.enrolment else { return Ok(Err(Refusal::NotEnrolled)) };
-    let mut refusal = Refusal::OtherComputer;
+) -> Result<Result<(PublicKey, PairingKey), OfflineRefusal>, AppError> {
+    let Some(enrolment) = &computer.enrolment else { return Ok(Err(OfflineRefusal::NotEnrolled)) };
+    let mut refusal = OfflineRefusal::OtherComputer;
     for keys in &enrolment.keys {
         let Some(own) = state.offline().key(keys.realm) else {
-            refusal = Refusal::Realm(Unanswerable::UnknownKey);
+            refusal = OfflineRefusal::Realm(ChallengeRefusal::UnknownKey);
             continue;
         };
-        let secret = ports.vault.open(Purpose::OfflineKey, &OfflineKey::context(own.public), &own.secret)?;
-        let secret = SecretKey::from_bytes(secret.as_slice().try_into().map_err(Failure::internal)?);
-        let pairing = Pairing::at_realm(Uuid::from_bytes_le(computer.guid.0), &secret, &keys.computer);
+        let secret =
+            ports.vault.open(KeyPurpose::OfflineKey, &OfflineKey::context(own.public), &own.secret)?;
+        let secret = SecretKey::from_bytes(secret.as_slice().try_into().map_err(AppError::internal)?);
+        let pairing = PairingKey::at_realm(Uuid::from_bytes_le(computer.guid.0), &secret, &keys.computer);
         if let Some(pairing) = pairing.ok().filter(|pairing| pairing.has_made(challenge)) {
             return Ok(Ok((own.public, pairing)));
         }
@@ -221,8 +228,8 @@ fn pairing_of(
 }
 
 /// The response that a run has got, as long as a computer may take it.
-pub fn kept(ports: &Ports, state: &State, run: KeyedHash) -> Result<Option<Response>, Failure> {
+pub fn kept(ports: &Ports, state: &RealmState, run: KeyedHash) -> Result<Option<ResponseCode>, AppError> {
     let Some(kept) = state.offline().response_for(run, ports.now()) else { return Ok(None) };
-    let letters = ports.vault.open(Purpose::OfflineResponse, &run.0, &kept.response)?;
-    String::from_utf8_lossy(&letters).parse().map(Some).map_err(Failure::internal)
+    let letters = ports.vault.open(KeyPurpose::OfflineResponse, &run.0, &kept.response)?;
+    String::from_utf8_lossy(&letters).parse().map(Some).map_err(AppError::internal)
 }

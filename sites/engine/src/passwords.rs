@@ -3,16 +3,16 @@
 pub mod age;
 pub mod breaches;
 pub mod common_passwords;
-pub mod explained;
-mod remembered;
+pub mod explanation;
+mod history;
+pub mod rule_texts;
 pub mod what_if;
-pub mod wording;
 
-pub use remembered::Accepted;
+pub use history::AcceptedPassword;
 
 use crate::app::App;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
 use crate::locale::Message;
 use crate::ports::Ports;
 use crate::users;
@@ -21,26 +21,26 @@ use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{DomainPasswordRules, UserRecord};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::generated_password::{self, RANDOM};
-use passquorum_domain::policy::password_policy::{InForce, PasswordPolicy};
+use passquorum_domain::policy::generated_password::{self, RANDOM_BYTES};
+use passquorum_domain::policy::password_policy::{EffectiveRequirement, PasswordPolicy};
 use passquorum_domain::ports::{Directory, DirectoryError};
 use passquorum_domain::types::language::Language;
-use passquorum_rules::facts::{Attribute, Facts, Owner};
-use passquorum_rules::requirement::Requirement;
+use passquorum_rules::context::{AccountDetails, AttributeName, RuleContext};
+use passquorum_rules::requirement::PasswordRequirement;
 use passquorum_rules::rule::{self, Rule};
-use passquorum_rules::scope::Choice;
+use passquorum_rules::scope::SelectedPolicies;
 use passquorum_rules::words::WordLists;
 use std::time::Duration;
 use zeroize::Zeroizing;
 
 /// How often a password is generated at most. One that happens to contain the user's name is rejected.
-const DRAWS: usize = 20;
+const MAX_GENERATION_TRIES: usize = 20;
 
 pub struct UserRules {
     enforced: PasswordPolicy,
     shadow: Option<PasswordPolicy>,
     lists: WordLists,
-    owner: Owner,
+    owner: AccountDetails,
     /// `None` while the visitor has proved nothing.
     known: Option<(UserRecord, DomainPasswordRules)>,
 }
@@ -50,7 +50,7 @@ pub async fn choice<'c>(
     config: &'c RealmConfig,
     directory: &dyn Directory,
     record: &UserRecord,
-) -> Result<Choice<&'c PasswordPolicy>, DirectoryError> {
+) -> Result<SelectedPolicies<&'c PasswordPolicy>, DirectoryError> {
     let connection = record.user.connection;
     let scopes = || config.password_scopes(connection).map(|(_, scope)| scope);
     let groups = users::once_each(scopes().flat_map(|scope| &scope.groups));
@@ -76,13 +76,16 @@ impl UserRules {
     ) -> Result<Self, DirectoryError> {
         let choice = choice(config, directory, &record).await?;
         let mut rules = Self::chosen(config, serving, choice);
-        let [_, _, principal_name, mail] = Attribute::names();
+        let [_, _, principal_name, mail] = AttributeName::names();
         let addresses = [(principal_name, &record.upn), (mail, &record.mail)];
         let attributes = addresses.map(|(name, value)| (name, Vec::from_iter(value.clone()))).into();
-        rules.owner =
-            Owner { account: record.account.clone(), display_name: record.display_name.clone(), attributes };
+        rules.owner = AccountDetails {
+            account: record.account.clone(),
+            display_name: record.display_name.clone(),
+            attributes,
+        };
         let mut others = rule::attributes(rules.policies().flat_map(PasswordPolicy::bare_rules));
-        others.retain(|attribute| !Attribute::names().contains(attribute));
+        others.retain(|attribute| !AttributeName::names().contains(attribute));
         if !others.is_empty() {
             rules.owner.attributes.extend(directory.values(&record.user, &others).await?);
         }
@@ -97,20 +100,20 @@ impl UserRules {
             .scope
             .first()
             .and_then(|scope| config.password_policies_of(scope.connection, &[]).enforced);
-        Self::chosen(config, Some(serving), Choice { enforced: general, shadow: None })
+        Self::chosen(config, Some(serving), SelectedPolicies { enforced: general, shadow: None })
     }
 
     fn chosen(
         config: &RealmConfig,
         serving: Option<&ManagementPolicy>,
-        choice: Choice<&PasswordPolicy>,
+        choice: SelectedPolicies<&PasswordPolicy>,
     ) -> Self {
         let carried = || serving.map(ManagementPolicy::password_policy);
         Self {
             enforced: choice.enforced.cloned().or_else(carried).unwrap_or_else(PasswordPolicy::none),
             shadow: choice.shadow.cloned(),
             lists: config.general.passwords.word_lists.clone(),
-            owner: Owner::default(),
+            owner: AccountDetails::default(),
             known: None,
         }
     }
@@ -120,7 +123,7 @@ impl UserRules {
     }
 
     #[must_use]
-    pub fn owner(&self) -> &Owner {
+    pub fn owner(&self) -> &AccountDetails {
         &self.owner
     }
 
@@ -135,16 +138,16 @@ impl UserRules {
     }
 
     /// The requirements that no other one makes needless.
-    fn deciding(&self) -> impl Iterator<Item = InForce<'_>> {
+    fn deciding(&self) -> impl Iterator<Item = EffectiveRequirement<'_>> {
         self.enforced.with_domain(self.domain()).into_iter().filter(|one| one.decides)
     }
 
     /// Fails if the rules need a list that this node cannot read. Called before a user types a password.
-    pub async fn can_check(&self, app: &App) -> Result<(), Failure> {
+    pub async fn can_check(&self, app: &App) -> Result<(), AppError> {
         if self.enforced.refuses_breached() { breaches::can_check(app).await } else { Ok(()) }
     }
 
-    async fn is_breached(&self, app: &App, new: &Password) -> Result<bool, Failure> {
+    async fn is_breached(&self, app: &App, new: &Password) -> Result<bool, AppError> {
         if !self.policies().any(PasswordPolicy::refuses_breached) {
             return Ok(false);
         }
@@ -156,34 +159,35 @@ impl UserRules {
 
     /// Adds a problem for each rule that the password breaks. Returns nothing unless the whole form is free of
     /// problems. `present` is the password that the user has proved to know. The rule on history is left to
-    /// [`Accepted::set_by`].
+    /// [`AcceptedPassword::set_by`].
     pub async fn judge(
         &self,
         app: &App,
         new: &Password,
         present: Option<&Password>,
         language: Option<&Language>,
-        problems: &mut Problems,
-    ) -> Result<Option<Accepted>, Failure> {
+        problems: &mut FieldErrors,
+    ) -> Result<Option<AcceptedPassword>, AppError> {
         let record = self.known.as_ref().map(|(record, _)| record);
-        let mut accepted = Accepted::of(app, self, record, new, present).await?;
+        let mut accepted = AcceptedPassword::of(app, self, record, new, present).await?;
         let by_choice = record.filter(|record| present.is_some() && !record.status.must_change_password);
         let age = by_choice.and_then(|record| record.password_set).map(|set| app.ports.now().since(set));
-        let facts = Facts {
+        let facts = RuleContext {
             is_breached: self.is_breached(app, new).await?,
             is_common: self.policies().any(PasswordPolicy::refuses_common) && common_passwords::contains(new),
             present: present.map(Password::expose),
             age: age.map(|age| Duration::from_millis(age.0)),
             used_before: accepted.used_before(&app.ports).await?,
-            ..Facts::of(&self.owner, &self.lists)
+            ..RuleContext::of(&self.owner, &self.lists)
         };
         let broken = self.deciding().filter(|one| !one.requirement.is_met(new.expose(), &facts));
         let (history, others): (Vec<_>, Vec<_>) =
-            broken.partition(|one| matches!(one.requirement, Requirement::NotUsedBefore(_)));
-        for message in wording::refusals(&self.enforced, others.into_iter(), language) {
+            broken.partition(|one| matches!(one.requirement, PasswordRequirement::NotUsedBefore(_)));
+        for message in rule_texts::refusals(&self.enforced, others.into_iter(), language) {
             problems.add("new", message);
         }
-        accepted.reuse = wording::refusals(&self.enforced, history.into_iter(), language).into_iter().next();
+        accepted.reuse =
+            rule_texts::refusals(&self.enforced, history.into_iter(), language).into_iter().next();
         if let Some(shadow) = &self.shadow {
             let broken = shadow.bare_rules().filter(|rule| !rule.accepts(new.expose(), &facts));
             accepted.would_break(shadow, &broken.map(Rule::name).collect::<Vec<_>>());
@@ -195,10 +199,10 @@ impl UserRules {
     #[must_use]
     pub fn generated(&self, ports: &Ports) -> Option<Password> {
         let requirements: Vec<_> = self.deciding().map(|one| one.requirement).collect();
-        let mut random = Zeroizing::new([0; RANDOM]);
-        (0..DRAWS).find_map(|_| {
+        let mut random = Zeroizing::new([0; RANDOM_BYTES]);
+        (0..MAX_GENERATION_TRIES).find_map(|_| {
             ports.entropy.fill(&mut *random);
-            generated_password::made_of(&random, &requirements, &Facts::of(&self.owner, &self.lists))
+            generated_password::made_of(&random, &requirements, &RuleContext::of(&self.owner, &self.lists))
         })
     }
 }

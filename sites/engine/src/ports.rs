@@ -1,7 +1,7 @@
 //! The ports to everything outside, the node's settings for its sites, and the few calls that every page makes.
 
-use crate::failure::Failure;
-use crate::hashing::Hashing;
+use crate::error::AppError;
+use crate::hashing::HashingMode;
 use crate::locale::Locales;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::{PersonalData, RealmConfig};
@@ -9,17 +9,18 @@ use passquorum_domain::policy::qa::HashCost;
 use passquorum_domain::ports::history::History;
 use passquorum_domain::ports::history_admin::HistoryAdmin;
 use passquorum_domain::ports::{
-    Admission, Backups, BreachList, Bundles, Clock, Consensus, Consistency, Directories, Entropy, Extensions,
-    KeyAdmin, Membership, Services, Upgrades, Vault, VaultError, fresh_uuid,
+    BackupService, BreachList, BundleService, Clock, Consensus, Consistency, DirectoryProvider, Entropy,
+    ExtensionRunner, ExternalServices, KeyAdmin, MembershipAdmin, NodeAdmission, UpgradeAdmin, Vault,
+    VaultError, fresh_uuid,
 };
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::state::outcome::{Effect, Rejection};
-use passquorum_domain::types::address::Network;
+use passquorum_domain::state::outcome::{CommandEffect, Rejection};
+use passquorum_domain::types::address::IpNetwork;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
 use std::fmt;
 use std::sync::Arc;
@@ -31,29 +32,29 @@ pub struct Ports {
     /// The replicated state.
     pub consensus: Arc<dyn Consensus>,
     /// The users' domains.
-    pub directories: Arc<dyn Directories>,
+    pub directories: Arc<dyn DirectoryProvider>,
     /// Encryption and hashing with the realm key.
     pub vault: Arc<dyn Vault>,
     pub clock: Arc<dyn Clock>,
     pub entropy: Arc<dyn Entropy>,
     /// Changes to the cluster's nodes.
-    pub membership: Arc<dyn Membership>,
+    pub membership: Arc<dyn MembershipAdmin>,
     /// Tokens and joins.
-    pub admission: Arc<dyn Admission>,
+    pub admission: Arc<dyn NodeAdmission>,
     /// Backups of the realm.
-    pub backups: Arc<dyn Backups>,
+    pub backups: Arc<dyn BackupService>,
     /// Certificates and keys.
     pub key_admin: Arc<dyn KeyAdmin>,
     /// The end of an upgrade.
-    pub upgrades: Arc<dyn Upgrades>,
+    pub upgrades: Arc<dyn UpgradeAdmin>,
     /// The list of breached passwords.
     pub breaches: Arc<dyn BreachList>,
     /// Scripts and commands of administrators.
-    pub extensions: Arc<dyn Extensions>,
+    pub extensions: Arc<dyn ExtensionRunner>,
     /// Import and export of workflows.
-    pub bundles: Arc<dyn Bundles>,
+    pub bundles: Arc<dyn BundleService>,
     /// RADIUS servers, message providers and identity providers.
-    pub services: Arc<dyn Services>,
+    pub services: Arc<dyn ExternalServices>,
     /// Audit records beyond the window, and the census.
     pub history: Arc<dyn History>,
     /// The stores behind the history.
@@ -68,11 +69,11 @@ pub struct SiteSettings {
     /// The languages of the pages.
     pub locales: Locales,
     /// Proxies whose `X-Forwarded-For` the node trusts.
-    pub trusted_proxies: Vec<Network>,
+    pub trusted_proxies: Vec<IpNetwork>,
     /// How many requests of one source are answered at the same time. All clients behind an untrusted proxy are one source.
     pub requests_per_source: usize,
     /// Where answers are hashed.
-    pub hashing: Hashing,
+    pub hashing: HashingMode,
     /// The cost of hashing an answer.
     pub answer_cost: HashCost,
     /// Steps that look a user up or check a secret are answered only at multiples of this time, so that the duration does not reveal
@@ -129,7 +130,7 @@ impl SiteSettings {
             locales: Locales::built_in(),
             trusted_proxies: Vec::new(),
             requests_per_source: 512,
-            hashing: Hashing::threads(),
+            hashing: HashingMode::threads(),
             answer_cost: HashCost::STANDARD,
             answer_grid: Duration::from_millis(250),
             manual: &[],
@@ -150,7 +151,7 @@ impl Ports {
     }
 
     /// Commits one action under a fresh request id.
-    pub async fn commit(&self, actor: Actor, action: Action) -> Result<Effect, Failure> {
+    pub async fn commit(&self, actor: Actor, action: Action) -> Result<CommandEffect, AppError> {
         self.commit_with(actor, action, None).await
     }
 
@@ -160,7 +161,7 @@ impl Ports {
         actor: Actor,
         action: Action,
         detail: Option<Sealed>,
-    ) -> Result<Effect, Failure> {
+    ) -> Result<CommandEffect, AppError> {
         let at = self.now();
         let request = RequestId::internal(at, fresh_uuid(&*self.entropy));
         let command = Command { request, at, actor, detail, action };
@@ -174,14 +175,14 @@ impl Ports {
         actor: Actor,
         action: Action,
         detail: Option<Sealed>,
-    ) -> Result<Effect, Failure> {
+    ) -> Result<CommandEffect, AppError> {
         let command = Command { request, at: self.now(), actor, detail, action };
         Ok(self.consensus.propose(command).await??)
     }
 
     /// When the lock of a target ends, if it is locked. This writes nothing to the log. The cluster is asked only if this node knows
     /// of a lock, which may have ended since.
-    pub async fn locked_until(&self, target: AttemptTarget) -> Result<Option<Timestamp>, Failure> {
+    pub async fn locked_until(&self, target: AttemptTarget) -> Result<Option<Timestamp>, AppError> {
         let now = self.now();
         if self.consensus.local().locked_until(target, now).is_none() {
             return Ok(None);
@@ -196,23 +197,23 @@ impl Ports {
         event: AuditEvent,
         subject: Option<KeyedHash>,
         note: &str,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), AppError> {
         let detail = Some(self.seal_detail(note)?);
         self.commit_with(actor, Action::Record { event, subject }, detail).await.map(drop)
     }
 
-    /// Seals a note for an audit record. The context of [`Purpose::AuditDetail`] is empty.
+    /// Seals a note for an audit record. The context of [`KeyPurpose::AuditDetail`] is empty.
     pub fn seal_detail(&self, note: &str) -> Result<Sealed, VaultError> {
-        self.vault.seal(Purpose::AuditDetail, &[], note.as_bytes())
+        self.vault.seal(KeyPurpose::AuditDetail, &[], note.as_bytes())
     }
 
     /// The state, linearizable: for every decision about access.
-    pub async fn current(&self) -> Result<Arc<State>, Failure> {
+    pub async fn current(&self) -> Result<Arc<RealmState>, AppError> {
         Ok(self.consensus.read(Consistency::Linearizable).await?)
     }
 
     /// The configuration, linearizable.
-    pub async fn current_config(&self) -> Result<Arc<RealmConfig>, Failure> {
+    pub async fn current_config(&self) -> Result<Arc<RealmConfig>, AppError> {
         let state = self.current().await?;
         Ok(state.config().cloned().ok_or(Rejection::NoRealm)?)
     }

@@ -2,13 +2,13 @@
 
 pub mod bulk_task;
 pub mod census;
-pub mod explained;
+pub mod explanation;
 pub mod former_profiles;
-pub mod kept_answers;
 pub mod logon_names;
 pub mod profile_store;
 pub mod profile_tasks;
 pub mod reset_ability;
 pub mod reset_verdict;
+pub mod stored_answers;
 pub mod user_count;
 pub mod user_methods;

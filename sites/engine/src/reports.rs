@@ -2,15 +2,15 @@
 
 pub mod filters;
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use crate::staff::sign_in;
 use crate::users;
 use passquorum_domain::config::{RealmConfig, ReportKind};
-use passquorum_domain::ports::{HavingProfile, Listing};
+use passquorum_domain::ports::{ProfileFilter, UserFilter};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_reports::{Query, ReportSources, Rows, Table};
+use passquorum_reports::{ReportData, ReportQuery, ReportSources, RowRange};
 use serde::Deserialize;
 use std::collections::{BTreeSet, HashSet};
 use std::time::Duration;
@@ -19,7 +19,12 @@ use std::time::Duration;
 const LIST_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Makes some rows of a report. The caller records who gets them.
-pub async fn table(ports: &Ports, config: &RealmConfig, query: &Query, rows: Rows) -> Result<Table, Failure> {
+pub async fn table(
+    ports: &Ports,
+    config: &RealmConfig,
+    query: &ReportQuery,
+    rows: RowRange,
+) -> Result<ReportData, AppError> {
     let with_questions = match query.kind {
         ReportKind::UserMethods => {
             tokio::time::timeout(LIST_TIMEOUT, with_questions(ports, config)).await.ok().and_then(Result::ok)
@@ -34,7 +39,7 @@ pub async fn table(ports: &Ports, config: &RealmConfig, query: &Query, rows: Row
 }
 
 /// Records in the audit that a report was read. `how` is its form and its reader, such as `as csv, by NAME`.
-pub async fn record(ports: &Ports, actor: Actor, query: &Query, how: &str) -> Result<(), Failure> {
+pub async fn record(ports: &Ports, actor: Actor, query: &ReportQuery, how: &str) -> Result<(), AppError> {
     let of = query.person.map(|person| format!(" of user {person}")).unwrap_or_default();
     ports.record(actor, AuditEvent::ReportRead, None, &format!("{query}{of}, {how}")).await.map(drop)
 }
@@ -43,15 +48,15 @@ pub async fn record(ports: &Ports, actor: Actor, query: &Query, how: &str) -> Re
 pub fn too_long() -> String {
     format!(
         "A file may have {} rows, and this report has more. Choose a shorter period, a policy or an OU.",
-        Rows::FILE.most
+        RowRange::FILE.most
     )
 }
 
-async fn with_questions(ports: &Ports, config: &RealmConfig) -> Result<HashSet<KeyedHash>, Failure> {
+async fn with_questions(ports: &Ports, config: &RealmConfig) -> Result<HashSet<KeyedHash>, AppError> {
     let scopes = config.policies.iter().flat_map(|policy| &policy.scope);
     let mut found = HashSet::new();
     for connection in scopes.map(|scope| scope.connection).collect::<BTreeSet<_>>() {
-        let having = Listing { profile: HavingProfile::Anywhere, ..Listing::default() };
+        let having = UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
         let mut pages = ports.directories.open(connection).await?.list(&having).await?;
         while let Some(page) = pages.next().await? {
             for listed in page {
@@ -84,15 +89,15 @@ impl FileFormat {
         }
     }
 
-    pub fn file_name(self, query: &Query) -> String {
+    pub fn file_name(self, query: &ReportQuery) -> String {
         format!("{}-{}.{}", query.kind.name(), query.period.last, self.extension())
     }
 
-    pub async fn write(self, table: Table) -> Result<Vec<u8>, Failure> {
+    pub async fn write(self, table: ReportData) -> Result<Vec<u8>, AppError> {
         let write = move || match self {
             Self::Csv => Ok(table.to_csv()),
-            Self::Xlsx => table.to_xlsx().map_err(Failure::internal),
+            Self::Xlsx => table.to_xlsx().map_err(AppError::internal),
         };
-        tokio::task::spawn_blocking(write).await.map_err(Failure::internal)?
+        tokio::task::spawn_blocking(write).await.map_err(AppError::internal)?
     }
 }

@@ -12,12 +12,12 @@ mod account;
 pub(crate) mod after_link;
 pub(crate) mod after_passcode;
 mod attempt;
-pub(crate) mod basis;
 mod delivered_password;
 mod delivery;
 mod ending;
 mod plan;
 mod progress;
+pub(crate) mod proof_basis;
 mod step;
 mod ticket;
 pub(crate) mod update;
@@ -25,41 +25,41 @@ mod values;
 
 pub use attempt::count_typed;
 use delivered_password::DeliveredPassword;
-pub(crate) use delivery::Delivery;
+pub(crate) use delivery::PasswordDelivery;
 pub use ending::{end, ended, replaced};
 pub(crate) use ending::{finish, finished_by};
 pub use plan::plan;
-pub use progress::Ending;
 pub use progress::ProofBasis;
-pub use progress::{Detour, Plan, Progress, Subject, Within};
-pub use step::{Next, StepCompletion, StepResult};
+pub use progress::RunOutcome;
+pub use progress::{ActivityState, NestedDialogue, RunProgress, RunSubject, WorkflowRevision};
+pub use step::{NextStep, StepCompletion, StepResult};
 pub use ticket::{
-    TicketEnd, Ticketed, TicketedChange, aside, ask_first, carry_out, taking_away, under_ticket,
+    TicketFuture, TicketedChange, TicketedOutcome, aside, ask_first, carry_out, taking_away, under_ticket,
 };
-pub use values::Values;
+pub use values::RunValues;
 
-use self::progress::Use;
+use self::progress::TicketPurpose;
 use crate::app::App;
 use crate::connected_systems::SystemAccount;
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::locale::{Texts, text};
 use crate::methods::factor_status::FactorStatus;
-use crate::methods::guard::{Clearance, RunProofs};
-use crate::methods::{Claim, Position, guard};
-use crate::notify::{self, Notice, NotifiedTask};
-use crate::users::standing::Standing;
+use crate::methods::guard::{GuardDecision, RunProofs};
+use crate::methods::{DialogueState, IdentityClaim, guard};
+use crate::notify::{self, NotifiedTask, TaskNotification};
+use crate::users::standing::UserStanding;
 use crate::visitor::Visitor;
-use crate::visitor::origin::Origin;
+use crate::visitor::origin::VisitorOrigin;
 use crate::visitor::session::BrowserId;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::authentication::revocation::Revocation;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::ports::PasswordOwner;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -71,27 +71,27 @@ use std::sync::Arc;
 use tokio::sync::OnceCell;
 
 /// Everything that an activity needs.
-pub struct Context<'a> {
+pub struct RunContext<'a> {
     pub app: &'a App,
-    pub progress: &'a Progress,
-    pub origin: Origin,
+    pub progress: &'a RunProgress,
+    pub origin: VisitorOrigin,
     /// The id of the request on error pages and in the log.
     pub request: uuid::Uuid,
     browser: Option<BrowserId>,
-    stage: &'a Stage,
+    stage: &'a RunConfig,
     password_owner: OnceCell<PasswordOwner>,
-    standing: OnceCell<Standing>,
+    standing: OnceCell<UserStanding>,
     connected_accounts: OnceCell<Vec<SystemAccount>>,
 }
 
 /// The configuration that applies to a run at its present step.
-pub struct Stage {
+pub struct RunConfig {
     pub(crate) config: Arc<RealmConfig>,
     pub(crate) activities: Vec<Activity>,
     /// The workflow's name in other languages.
     pub(crate) names: Translations,
     /// Who gets a mail about the outcome, if the workflow does not leave that to the policy.
-    pub(crate) notices: Option<Notices>,
+    pub(crate) notices: Option<NoticeRecipients>,
     /// The language of the page, if it is known.
     pub(crate) language: Option<Language>,
     pub(crate) user: UserState,
@@ -110,18 +110,18 @@ pub(crate) struct UserState {
     revocation: Revocation,
 }
 
-impl Stage {
+impl RunConfig {
     /// Reads it from the linearizable state, for a page in this language. Fails if the run was ended.
-    pub async fn of(app: &App, progress: &Progress, language: Option<Language>) -> Result<Self, Failure> {
+    pub async fn of(app: &App, progress: &RunProgress, language: Option<Language>) -> Result<Self, AppError> {
         Self::in_state(app, &*app.ports.current().await?, progress, language)
     }
 
     pub(crate) fn in_state(
         app: &App,
-        state: &State,
-        progress: &Progress,
+        state: &RealmState,
+        progress: &RunProgress,
         language: Option<Language>,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, AppError> {
         if state.has_ended(progress.session(&app.ports)?) {
             return Err(ended());
         }
@@ -144,8 +144,8 @@ impl Stage {
             revocation: state.revocation(subject),
         };
         let has_set_password = (progress.ending.is_some() && progress.delivered.is_some())
-            || (activities.get(progress.position).is_some_and(basis::sets_password)
-                && state.ticket(progress.ticket(&app.ports, Use::Change)?).is_some());
+            || (activities.get(progress.position).is_some_and(proof_basis::sets_password)
+                && state.ticket(progress.ticket(&app.ports, TicketPurpose::Change)?).is_some());
         let is_earlier_copy = progress.ending.is_none() && state.has_ended(progress.finish_id(&app.ports)?);
         if is_earlier_copy && !has_set_password {
             return Err(ended());
@@ -154,12 +154,12 @@ impl Stage {
     }
 
     /// Fails if the user is locked and the present step needs a proof: its page would refuse every answer.
-    pub fn admits(&self, progress: &Progress) -> Result<(), Failure> {
+    pub fn admits(&self, progress: &RunProgress) -> Result<(), AppError> {
         let proves =
             !self.has_proved(progress) || self.present(progress).is_some_and(Activity::authenticates);
         // A challenge or a push notification that was the last attempt may still succeed. Any further attempt is refused.
         match self.user.locked.filter(|_| proves && progress.within.pending.is_none()) {
-            Some(until) => Err(Failure { until: Some(until), ..Failure::new(ErrorCode::Locked) }),
+            Some(until) => Err(AppError { until: Some(until), ..AppError::new(ErrorCode::Locked) }),
             None => Ok(()),
         }
     }
@@ -170,7 +170,7 @@ impl Stage {
     }
 
     /// The workflow's name in a language.
-    pub fn name<'a>(&'a self, progress: &'a Progress, language: Option<&Language>) -> &'a str {
+    pub fn name<'a>(&'a self, progress: &'a RunProgress, language: Option<&Language>) -> &'a str {
         self.names.of(&progress.name, language)
     }
 
@@ -184,48 +184,48 @@ impl Stage {
     }
 
     /// The present activity. None at the end of the run.
-    pub fn present(&self, progress: &Progress) -> Option<&Activity> {
+    pub fn present(&self, progress: &RunProgress) -> Option<&Activity> {
         self.activities.get(progress.position).filter(|_| progress.ending.is_none())
     }
 
     /// Whether the user has passed a step that proves who they are. The change of a password includes such a proof.
-    pub fn has_proved(&self, progress: &Progress) -> bool {
+    pub fn has_proved(&self, progress: &RunProgress) -> bool {
         let proves =
             |activity: &Activity| activity.authenticates() || matches!(activity, Activity::ChangePassword(_));
         self.before(progress).iter().any(proves)
     }
 
     /// Whether an earlier step may have changed something. A custom activity counts, since its command may have.
-    fn has_acted(&self, progress: &Progress) -> bool {
+    fn has_acted(&self, progress: &RunProgress) -> bool {
         let before = self.before(progress).iter().enumerate();
         before
             .filter(|(place, _)| !progress.left_out.contains(place))
             .any(|(_, activity)| activity.needs_proof())
     }
 
-    fn before(&self, progress: &Progress) -> &[Activity] {
+    fn before(&self, progress: &RunProgress) -> &[Activity] {
         self.activities.get(..progress.position).unwrap_or_default()
     }
 
     /// The progress at the next step with a page, or at the end of the run.
-    pub(crate) fn after(&self, mut progress: Progress) -> Progress {
-        progress.within = Within::default();
+    pub(crate) fn after(&self, mut progress: RunProgress) -> RunProgress {
+        progress.within = ActivityState::default();
         progress.position = step_from(&self.activities, progress.position.saturating_add(1));
         if progress.position >= self.activities.len() {
-            progress.ending = Some(Ending::Done);
+            progress.ending = Some(RunOutcome::Done);
         }
         progress
     }
 
     /// The progress after a failure. It returns to the first step if the workflow says so and that can help. An accepted passcode is
     /// not requested again, since it can be used only once.
-    pub(crate) fn after_failure(&self, mut progress: Progress, failure: &Failure) -> Progress {
+    pub(crate) fn after_failure(&self, mut progress: RunProgress, failure: &AppError) -> RunProgress {
         let before = self.before(&progress);
         let restarts = before.iter().any(|activity| matches!(activity, Activity::RestartOnError(_)));
         if restarts && !ends_all(failure.code) {
             let passcode =
                 before.iter().rposition(|activity| matches!(activity, Activity::AuthenticateWithPasscode(_)));
-            progress.within = Within::default();
+            progress.within = ActivityState::default();
             progress.left_out.clear();
             progress.position =
                 step_from(&self.activities, passcode.map_or(0, |place| place.saturating_add(1)));
@@ -236,7 +236,7 @@ impl Stage {
     }
 
     /// Changes the text of a failure after a step that changed something: the usual text would say that nothing was changed.
-    pub(crate) fn told(&self, progress: &Progress, failure: Failure) -> Failure {
+    pub(crate) fn told(&self, progress: &RunProgress, failure: AppError) -> AppError {
         let says_nothing_was_changed = matches!(
             failure.code,
             ErrorCode::NoQuorum
@@ -276,16 +276,16 @@ fn ends_all(code: ErrorCode) -> bool {
     )
 }
 
-pub fn task_changed() -> Failure {
-    Failure::new(ErrorCode::SessionExpired).saying(text::TASK_CHANGED)
+pub fn task_changed() -> AppError {
+    AppError::new(ErrorCode::SessionExpired).saying(text::TASK_CHANGED)
 }
 
 /// The activities, names and notification settings of the workflow when the run started.
-type Began = (Vec<Activity>, Translations, Option<Notices>);
+type WorkflowSnapshot = (Vec<Activity>, Translations, Option<NoticeRecipients>);
 
 /// Finds the workflow as it was when the run started. Returns none if that revision is no longer stored.
-fn began_with(app: &App, state: &State, progress: &Progress) -> Option<Began> {
-    let Plan { revision, workflow } = progress.plan?;
+fn began_with(app: &App, state: &RealmState, progress: &RunProgress) -> Option<WorkflowSnapshot> {
+    let WorkflowRevision { revision, workflow } = progress.plan?;
     let present = state.config().filter(|config| config.revision == revision);
     let config = present.or_else(|| state.revision(revision).map(|kept| &kept.config))?;
     let policy = config.policy(progress.policy)?;
@@ -297,8 +297,13 @@ fn began_with(app: &App, state: &State, progress: &Progress) -> Option<Began> {
     Some((activities, workflow.names.clone(), workflow.notices))
 }
 
-impl<'a> Context<'a> {
-    pub(crate) fn new(app: &'a App, stage: &'a Stage, progress: &'a Progress, visitor: &Visitor) -> Self {
+impl<'a> RunContext<'a> {
+    pub(crate) fn new(
+        app: &'a App,
+        stage: &'a RunConfig,
+        progress: &'a RunProgress,
+        visitor: &Visitor,
+    ) -> Self {
         Self {
             app,
             progress,
@@ -318,21 +323,21 @@ impl<'a> Context<'a> {
     }
 
     /// The present version of the policy that serves the user.
-    pub fn policy(&self) -> Result<&ManagementPolicy, Failure> {
+    pub fn policy(&self) -> Result<&ManagementPolicy, AppError> {
         self.stage.config.policy(self.progress.policy).ok_or_else(task_changed)
     }
 
     /// The user, if the typed name belongs to one.
     pub fn user(&self) -> Option<&UserRef> {
         match &self.progress.subject {
-            Subject::User { user, .. } => Some(user),
-            Subject::Nobody { .. } => None,
+            RunSubject::User { user, .. } => Some(user),
+            RunSubject::Decoy { .. } => None,
         }
     }
 
     /// The user, for an action: only a known user can have passed the activities before it.
-    pub fn known_user(&self) -> Result<&UserRef, Failure> {
-        self.user().ok_or_else(|| Failure::new(ErrorCode::SessionExpired))
+    pub fn known_user(&self) -> Result<&UserRef, AppError> {
+        self.user().ok_or_else(|| AppError::new(ErrorCode::SessionExpired))
     }
 
     /// The key of the user's counters and tickets.
@@ -372,25 +377,25 @@ impl<'a> Context<'a> {
         before.iter().any(|activity| matches!(activity, Activity::AuthenticateWithPasscode(_)))
     }
 
-    pub(crate) async fn factor_status(&self, state: &State) -> Result<FactorStatus, Failure> {
+    pub(crate) async fn factor_status(&self, state: &RealmState) -> Result<FactorStatus, AppError> {
         let owner = self.claim(&"").owner();
         FactorStatus::read(owner, state, &self.config().general.factors, self.policy()?, &[]).await
     }
 
     /// Whether the user may change their methods now, or what they have to show first.
-    pub(crate) async fn clearance(&self) -> Result<Clearance, Failure> {
+    pub(crate) async fn clearance(&self) -> Result<GuardDecision, AppError> {
         self.ask_guard(self.has_passcode()).await
     }
 
     /// The same for the step that has just accepted a passcode.
-    pub(crate) async fn clearance_by_passcode(&self) -> Result<Clearance, Failure> {
+    pub(crate) async fn clearance_by_passcode(&self) -> Result<GuardDecision, AppError> {
         self.ask_guard(matches!(self.activity(), Some(Activity::AuthenticateWithPasscode(_)))).await
     }
 
-    async fn ask_guard(&self, has_passcode: bool) -> Result<Clearance, Failure> {
+    async fn ask_guard(&self, has_passcode: bool) -> Result<GuardDecision, AppError> {
         let run = self.progress.session(&self.app.ports)?;
         let strength = self.progress.strength();
-        let claim = Claim { is_stranger: self.is_stranger() && !has_passcode, ..self.claim(&"") };
+        let claim = IdentityClaim { is_stranger: self.is_stranger() && !has_passcode, ..self.claim(&"") };
         guard::check(
             &claim,
             self.policy()?,
@@ -411,9 +416,9 @@ impl<'a> Context<'a> {
     }
 
     /// The user's claim at this step, for a dialogue about the method or credential that `about` names.
-    pub fn claim(&self, about: &dyn std::fmt::Display) -> Claim<'_> {
-        let Progress { run, position, tickets, within, .. } = self.progress;
-        Claim {
+    pub fn claim(&self, about: &dyn std::fmt::Display) -> IdentityClaim<'_> {
+        let RunProgress { run, position, tickets, within, .. } = self.progress;
+        IdentityClaim {
             app: self.app,
             config: self.config(),
             user: self.user(),
@@ -421,7 +426,7 @@ impl<'a> Context<'a> {
             is_stranger: self.is_stranger(),
             session: format!("run {run} at {position} {tickets} {:?}", within.method),
             expires: self.progress.expires,
-            position: Position { tries: within.tries, pending: within.pending },
+            position: DialogueState { tries: within.tries, pending: within.pending },
             claimant: self.claimant(),
             operator: None,
             origin: self.origin,
@@ -437,7 +442,7 @@ impl<'a> Context<'a> {
     }
 
     /// Fails if the policy allows no reset without an email to the user, and they would get none.
-    pub(crate) async fn require_notification(&self) -> Result<(), Failure> {
+    pub(crate) async fn require_notification(&self) -> Result<(), AppError> {
         let policy = self.policy()?;
         if !policy.safeguards.require_notification {
             return Ok(());
@@ -447,7 +452,7 @@ impl<'a> Context<'a> {
     }
 
     /// Prepares the mails about the outcome of an action.
-    fn notice(&self, action: TicketKind) -> Option<Notice> {
+    fn notice(&self, action: TicketKind) -> Option<TaskNotification> {
         let progress = self.progress;
         let policy = self.stage.config.policy(progress.policy)?;
         let task = NotifiedTask {
@@ -458,7 +463,7 @@ impl<'a> Context<'a> {
             name: self.task_name(progress.language.as_ref()),
             language: progress.language.as_ref(),
         };
-        let notice = Notice::of(&self.stage.config, self.user()?, self.subject(), &task)?;
+        let notice = TaskNotification::of(&self.stage.config, self.user()?, self.subject(), &task)?;
         Some(notice.about(self.password_owner.get().map(|owner| owner.record.clone())))
     }
 }

@@ -19,11 +19,11 @@ pub mod tasks;
 pub mod wire;
 
 use crate::activity::StepView;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::run::{Ending, Progress, Stage};
-use crate::visitor::session::KeptRun;
-use crate::visitor::{Form, Visitor};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::run::{RunConfig, RunOutcome, RunProgress};
+use crate::visitor::session::SealedRun;
+use crate::visitor::{FormData, Visitor};
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::{AcceptAgreement, Activity, RestartOnError, WorkflowKind};
 use passquorum_domain::types::ids::WorkflowId;
@@ -34,34 +34,38 @@ use tasks::RequestedTask;
 #[async_trait]
 pub trait SelfService: Send + Sync {
     /// The token for forms outside a run.
-    async fn csrf_token(&self, visitor: &Visitor) -> Result<String, Failure>;
+    async fn csrf_token(&self, visitor: &Visitor) -> Result<String, AppError>;
 
     /// Starts a task for the user whom the form names.
-    async fn start_run(&self, visitor: &Visitor, task: RequestedTask, form: Form)
-    -> Result<KeptRun, Failure>;
+    async fn start_run(
+        &self,
+        visitor: &Visitor,
+        task: RequestedTask,
+        form: FormData,
+    ) -> Result<SealedRun, AppError>;
 
     /// Searches for the visitor's own account by name.
-    async fn search(&self, visitor: &Visitor, form: Form) -> Result<SearchOutcome, Failure>;
+    async fn search(&self, visitor: &Visitor, form: FormData) -> Result<SearchOutcome, AppError>;
 
     /// The present step of a run.
     async fn show_step(
         &self,
         visitor: &Visitor,
         language: Language,
-        run: KeptRun,
-    ) -> Result<Box<ShownStep>, Failure>;
+        run: SealedRun,
+    ) -> Result<Box<CurrentStep>, AppError>;
 
     /// Submits the present step. With `only`, a step of another task is refused.
     async fn submit_step(
         &self,
         visitor: &Visitor,
         only: Option<WorkflowKind>,
-        run: KeptRun,
-        form: Form,
-    ) -> Result<SubmitResponse, Failure>;
+        run: SealedRun,
+        form: FormData,
+    ) -> Result<SubmitResponse, AppError>;
 
     /// Ends a run for every copy of its cookie.
-    async fn end_run(&self, visitor: &Visitor, run: KeptRun) -> Result<(), Failure>;
+    async fn end_run(&self, visitor: &Visitor, run: SealedRun) -> Result<(), AppError>;
 }
 
 /// What the visitor gets for a submitted step.
@@ -69,54 +73,54 @@ pub enum SubmitResponse {
     /// The form belongs to another step than the present one.
     Stale,
     /// The run's present page follows.
-    Continue(KeptRun),
+    Continue(SealedRun),
     /// The input has errors.
     Retry {
-        run: KeptRun,
-        problems: Problems,
+        run: SealedRun,
+        problems: FieldErrors,
         /// The same step again, or why it cannot be shown.
-        shown: Result<Box<ShownStep>, Failure>,
+        shown: Result<Box<CurrentStep>, AppError>,
     },
     /// The step failed. The browser must store the run, which has changed.
-    Failed { run: KeptRun, failure: Failure },
+    Failed { run: SealedRun, failure: AppError },
 }
 
 /// A call of [`SelfService`] on the [`wire`]. The binary format counts the variants, so their order must not change.
 #[derive(Serialize, Deserialize)]
-pub enum Ask {
+pub enum SelfServiceRequest {
     /// Get the token for the form with the user name.
     Enter,
     /// Start a task.
     Begin {
         task: WorkflowKind,
         /// Has the user name and the CSRF token.
-        form: Form,
+        form: FormData,
     },
     /// No longer used. It keeps the places of the variants behind it in the binary format.
     Former,
     /// Submit the present step.
-    Submit { run: KeptRun, form: Form },
+    Submit { run: SealedRun, form: FormData },
     /// Submit the present step at a page that offers only one task. A step of another task is refused.
-    SubmitOnly { task: WorkflowKind, run: KeptRun, form: Form },
+    SubmitOnly { task: WorkflowKind, run: SealedRun, form: FormData },
     /// Start a workflow that an administrator defined.
     BeginCustom {
         workflow: WorkflowId,
         /// Has the user name and the CSRF token.
-        form: Form,
+        form: FormData,
     },
     /// Search for the visitor's own account by name. The form has the name and the answer to the check.
-    Search { form: Form },
+    Search { form: FormData },
     /// Show the present step of a run.
     ShowIn {
         /// The language of the page.
         language: Language,
-        run: KeptRun,
+        run: SealedRun,
     },
     /// End a run for every copy of its cookie. Known from feature level 7 on.
-    End { run: KeptRun },
+    End { run: SealedRun },
 }
 
-impl Ask {
+impl SelfServiceRequest {
     /// Whether a repetition changes nothing more.
     #[must_use]
     pub fn is_repeatable(&self) -> bool {
@@ -126,35 +130,39 @@ impl Ask {
 
 /// The result of a call on the [`wire`]. The order of its variants must not change either.
 #[derive(Serialize, Deserialize)]
-pub enum SelfServiceAnswer {
+pub enum SelfServiceResponse {
     Entered {
         csrf: String,
     },
-    Begun(KeptRun),
+    #[serde(rename = "Begun")]
+    Started(SealedRun),
     /// The present step.
-    Shown(Box<ShownStep>),
+    #[serde(rename = "Shown")]
+    Step(Box<CurrentStep>),
     /// The form belongs to another step than the present one.
     Elsewhere,
     /// The step was accepted.
-    Moved(KeptRun),
+    #[serde(rename = "Moved")]
+    Advanced(SealedRun),
     /// The input has errors.
-    Again {
-        run: KeptRun,
-        problems: Problems,
+    #[serde(rename = "Again")]
+    Retry {
+        run: SealedRun,
+        problems: FieldErrors,
         /// The same step again, or why it cannot be shown.
-        shown: Result<Box<ShownStep>, Failure>,
+        shown: Result<Box<CurrentStep>, AppError>,
     },
     /// The step failed. The browser must store the run, which has changed.
     Failed {
-        run: KeptRun,
-        failure: Failure,
+        run: SealedRun,
+        failure: AppError,
     },
-    Searched(Searched),
+    Searched(SearchResponse),
     Ended,
 }
 
 #[derive(Serialize, Deserialize)]
-pub struct Searched(pub SearchOutcome);
+pub struct SearchResponse(pub SearchOutcome);
 
 /// The result of a search by name.
 #[derive(Serialize, Deserialize)]
@@ -163,7 +171,7 @@ pub enum SearchOutcome {
     Check {
         view: StepView,
         /// The errors in the last answer.
-        problems: Problems,
+        problems: FieldErrors,
     },
     /// The users with a matching name.
     People(Vec<FoundPerson>),
@@ -182,7 +190,7 @@ pub struct FoundPerson {
 
 /// A run and the step that it is at, for a page.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct ShownStep {
+pub struct CurrentStep {
     pub run: RunSummary,
     pub step: StepState,
 }
@@ -193,7 +201,7 @@ pub struct RunSummary {
     /// The workflow's name, in the page's language if an administrator translated it.
     pub name: String,
     pub kind: WorkflowKind,
-    /// Empty if the step is [`StepState::InWords`].
+    /// Empty if the step is [`StepState::Localized`].
     pub activities: Vec<Activity>,
     pub position: usize,
     /// The typed user name, or the display name if pages may show it.
@@ -203,7 +211,7 @@ pub struct RunSummary {
 }
 
 impl RunSummary {
-    pub fn of(progress: &Progress, stage: &Stage, typed: String) -> Self {
+    pub fn of(progress: &RunProgress, stage: &RunConfig, typed: String) -> Self {
         Self {
             name: stage.name(progress, stage.language()).to_owned(),
             kind: progress.kind,
@@ -248,7 +256,8 @@ pub enum StepState {
         /// The CSRF token of the form.
         csrf: String,
     },
-    Ended(Ending),
+    Ended(RunOutcome),
     /// The page of either as JSON with all texts, so that a node can show steps that it does not know. Known from feature level 7 on.
-    InWords(String),
+    #[serde(rename = "InWords")]
+    Localized(String),
 }

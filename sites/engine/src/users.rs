@@ -2,18 +2,18 @@
 //! outside.
 
 pub mod decoy;
+mod decoy_user;
 pub mod identity;
 pub(crate) mod missing_groups;
-mod nobody;
 pub mod roles;
 pub mod standing;
 
 pub use identity::subject;
 
-pub(crate) use nobody::DecoyUser;
-pub use nobody::nobody;
+pub(crate) use decoy_user::DecoyUser;
+pub use decoy_user::nobody;
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::locale::text;
 use crate::ports::Ports;
 use futures::future::try_join_all;
@@ -23,7 +23,7 @@ use passquorum_domain::directory::{
 };
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, ScopeDecision};
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Found, Retry};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, RetrySafety, UserLookup};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
 use std::collections::BTreeSet;
@@ -37,9 +37,9 @@ const OPTIONAL_DOMAIN_TIMEOUT: Duration = Duration::from_secs(3);
 /// The result of a lookup over all connections.
 pub enum UserMatch {
     One(DirectoryMatches),
-    Nobody,
+    NotFound,
     /// More than one user has this name, or its user's key. passquorum never guesses which one is meant.
-    Several,
+    Ambiguous,
 }
 
 /// A user as one connection shows them.
@@ -103,7 +103,11 @@ pub async fn find_near(
 }
 
 /// The same for the sign-in of staff, which needs no domain without a role.
-pub async fn find_staff(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<UserMatch, Failure> {
+pub async fn find_staff(
+    ports: &Ports,
+    config: &RealmConfig,
+    name: &LoginName,
+) -> Result<UserMatch, AppError> {
     let found = find_typed(ports, config, name, None, &staff_connections(config).collect()).await;
     found.map_err(|error| cannot_ask(error, config, name))
 }
@@ -123,7 +127,7 @@ async fn find_typed(
     }
     // Also after a match, so that the time does not show who exists.
     let fallback = find_in(ports, config, &normalized, near, used).await?;
-    Ok(if matches!(exact, UserMatch::Nobody) { fallback } else { exact })
+    Ok(if matches!(exact, UserMatch::NotFound) { fallback } else { exact })
 }
 
 fn used_connections(config: &RealmConfig) -> BTreeSet<ConnectionId> {
@@ -186,10 +190,10 @@ async fn find_in(
     let mut lacks_used_domain = false;
     for answer in try_join_all(asked).await? {
         match answer {
-            Ok((is_named, Found::One(record), directory)) => {
+            Ok((is_named, UserLookup::One(record), directory)) => {
                 found.push((is_named, DirectoryMatch { record, directory }))
             }
-            Ok((true, Found::Several, _)) => return Ok(UserMatch::Several),
+            Ok((true, UserLookup::Ambiguous, _)) => return Ok(UserMatch::Ambiguous),
             Ok(_) => {}
             Err(is_unused) => lacks_used_domain |= !is_unused,
         }
@@ -208,7 +212,7 @@ async fn find_in(
     let result = single_user(ports, config, found);
     if let UserMatch::One(matches) = &result {
         if identity::has_twin(ports, config, &matches.first.record).await {
-            return Ok(UserMatch::Several);
+            return Ok(UserMatch::Ambiguous);
         }
     } else if let Some(connection) = home.first().or(in_use.first()).or(named.first()) {
         identity::search_decoy_twin(ports, config, connection).await;
@@ -220,12 +224,12 @@ async fn find_in(
 fn single_user(ports: &Ports, config: &RealmConfig, found: Vec<(bool, DirectoryMatch)>) -> UserMatch {
     let id_of = |matched: &DirectoryMatch| config.user_id(&matched.record.user);
     let mut meant = found.iter().filter(|(is_named, _)| *is_named).map(|(_, matched)| id_of(matched));
-    let Some(id) = meant.next() else { return UserMatch::Nobody };
+    let Some(id) = meant.next() else { return UserMatch::NotFound };
     if meant.any(|other| other != id) {
-        return UserMatch::Several;
+        return UserMatch::Ambiguous;
     }
     let matches = found.into_iter().map(|(_, matched)| matched).filter(|matched| id_of(matched) == id);
-    DirectoryMatches::new(ports, matches).map_or(UserMatch::Nobody, UserMatch::One)
+    DirectoryMatches::new(ports, matches).map_or(UserMatch::NotFound, UserMatch::One)
 }
 
 /// Finds a known user of one connection through every connection that may show the same object.
@@ -251,7 +255,7 @@ pub(crate) async fn matches_with(
     let asked = config.user_connections().filter(may_show).map(|connection| async move {
         let directory = match ports.directories.open(connection.id).await {
             // The connection is new, and this node does not know it yet.
-            Err(error) if error.reason == DirectoryReason::NotFound => return Ok(None),
+            Err(error) if error.reason == DirectoryErrorKind::NotFound => return Ok(None),
             opened => opened?,
         };
         let record = match known.filter(|_| user.connection == connection.id) {
@@ -263,7 +267,7 @@ pub(crate) async fn matches_with(
                 Ok(Some(DirectoryMatch { record: Box::new(record), directory }))
             }
             Ok(_) => Ok(None),
-            Err(error) if error.reason == DirectoryReason::NotFound => Ok(None),
+            Err(error) if error.reason == DirectoryErrorKind::NotFound => Ok(None),
             Err(error) => Err(error),
         }
     });
@@ -274,9 +278,9 @@ pub(crate) async fn matches_with(
         return Err(DirectoryError {
             dc: matches.user().dc.clone(),
             operation: "compare ids across directories",
-            reason: DirectoryReason::Ambiguous,
+            reason: DirectoryErrorKind::Ambiguous,
             ad_code: None,
-            retry: Retry::Pointless,
+            retry: RetrySafety::Pointless,
         });
     }
     Ok(Some(matches))
@@ -291,13 +295,13 @@ fn is_looked_for(record: &UserRecord, connection: &DomainConnection) -> bool {
 }
 
 /// The failure for a visitor when a domain does not answer. If they typed no domain, the text asks for it: they may belong to another one.
-pub fn cannot_ask(error: DirectoryError, config: &RealmConfig, name: &LoginName) -> Failure {
-    let failure = Failure::from(error);
+pub fn cannot_ask(error: DirectoryError, config: &RealmConfig, name: &LoginName) -> AppError {
+    let failure = AppError::from(error);
     if failure.code == ErrorCode::DirectoryUnreachable
         && name.domain().is_none()
         && config.user_connections().count() > 1
     {
-        return failure.saying(text::NAME_THE_DOMAIN);
+        return failure.saying(text::DOMAIN_REQUIRED);
     }
     failure
 }

@@ -6,11 +6,11 @@ pub mod origin;
 pub mod session;
 pub mod step_form;
 
-pub use form::Form;
+pub use form::FormData;
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
-use origin::{Intermediary, Origin};
+use origin::{Intermediary, VisitorOrigin};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::NodeId;
@@ -35,12 +35,12 @@ pub struct Visitor {
 
 impl Visitor {
     /// A visitor with a browser.
-    pub fn new(request: Uuid, browser: BrowserId, origin: Origin) -> Self {
+    pub fn new(request: Uuid, browser: BrowserId, origin: VisitorOrigin) -> Self {
         Self { request, browser, source: origin.address, by_way_of: origin.by_way_of, is_program: false }
     }
 
     /// A visitor who talks to a program with an API token. Only the same program can continue a run that they start.
-    pub fn of_program(ports: &Ports, caller: &Actor, source: IpAddr) -> Result<Self, Failure> {
+    pub fn of_program(ports: &Ports, caller: &Actor, source: IpAddr) -> Result<Self, AppError> {
         let (browser, by_way_of) = match caller {
             Actor::ApiToken(id) => (BrowserId::of_program(ports, id.0)?, Some(Intermediary::Program(*id))),
             _ => (BrowserId::of_program(ports, Uuid::nil())?, None),
@@ -80,7 +80,7 @@ impl Visitor {
         (!self.is_program).then_some(self.browser)
     }
 
-    pub fn origin(&self) -> Origin {
-        Origin { address: self.source, by_way_of: self.by_way_of }
+    pub fn origin(&self) -> VisitorOrigin {
+        VisitorOrigin { address: self.source, by_way_of: self.by_way_of }
     }
 }

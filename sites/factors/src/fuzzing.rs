@@ -3,12 +3,12 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
-use crate::kerberos::{self, Service};
-use crate::openid::{self, keys::KeySet};
+use crate::kerberos::{self, KerberosService};
+use crate::openid::{self, keys::JwkSet};
 use crate::passkey::RelyingParty;
 use crate::phone::PhoneNumber;
 use crate::radius::packet::AccessRequest;
-use crate::radius::{Question, Server};
+use crate::radius::{RadiusEndpoint, RadiusRequest};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use md5::{Digest as _, Md5};
@@ -39,8 +39,9 @@ pub fn service_answers(data: &[u8]) {
     let secret = b"unknown to the fuzzer".to_vec().into();
     let password = "pin".to_owned().into();
     let address = "radius.example:1812".parse().expect("an address");
-    let server = Server { address, secret, timeout: Span(0), accept_unsigned: true, pushes: false };
-    let question = Question { user: "alice".into(), password, nas_identifier: "nas".into(), state: None };
+    let server = RadiusEndpoint { address, secret, timeout: Span(0), accept_unsigned: true, pushes: false };
+    let question =
+        RadiusRequest { user: "alice".into(), password, nas_identifier: "nas".into(), state: None };
     let request = AccessRequest::new(&question, &server.secret, [0; 17]).expect("the question fits");
     assert!(request.read(data, &server).is_err());
     if let Some((head, body)) = data.get(..4).zip(data.get(20..)) {
@@ -54,14 +55,14 @@ pub fn service_answers(data: &[u8]) {
         // Without a name no key is derived, which would take most of the time.
         assert!(
             request
-                .accept(&Service { realm: "corp.example", names: &[], password: b"" }, Timestamp(0))
+                .accept(&KerberosService { realm: "corp.example", names: &[], password: b"" }, Timestamp(0))
                 .is_err()
         );
     }
     let text = String::from_utf8_lossy(data);
     openid::fuzzing::claims_and_return(&text);
     if let Some((keys, token)) = text.split_once('\n')
-        && let Ok(keys) = serde_json::from_str::<KeySet>(keys)
+        && let Ok(keys) = serde_json::from_str::<JwkSet>(keys)
     {
         drop(keys.open(token));
     }
@@ -79,7 +80,7 @@ mod replay;
 mod tests {
     use super::replay::replay;
     use super::*;
-    use crate::kerberos::Forged;
+    use crate::kerberos::FakeKerberosRequest;
 
     #[test]
     fn every_input_of_passkeys_passes() {
@@ -92,7 +93,7 @@ mod tests {
         let service_realm = "CORP.EXAMPLE";
         let realm = "CORP.EXAMPLE";
         let user = "alice";
-        let request = Forged {
+        let request = FakeKerberosRequest {
             service_realm,
             salt: "",
             password: "",

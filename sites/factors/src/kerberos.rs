@@ -6,7 +6,7 @@
 
 mod der;
 #[cfg(any(test, feature = "authenticator"))]
-mod forged;
+mod fake_request;
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
 mod pac;
@@ -14,9 +14,9 @@ mod pac;
 mod tests;
 
 #[cfg(any(test, feature = "authenticator"))]
-pub use forged::Forged;
+pub use fake_request::FakeKerberosRequest;
 
-use der::{APPLICATION, BITS, CONTEXT, Fields, INTEGER, OCTETS, OID, SEQUENCE};
+use der::{APPLICATION_CLASS, BIT_STRING, CONTEXT_CLASS, DerFields, INTEGER, OCTET_STRING, OID, SEQUENCE};
 use pac::Pac;
 use passquorum_domain::types::time::{Span, Timestamp};
 use picky_krb::crypto::CipherSuite;
@@ -25,26 +25,26 @@ use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
 /// How far the clocks of the client, the domain and this node may differ.
-pub const TOLERANCE: Span = Span::minutes(5);
+pub const MAX_CLOCK_SKEW: Span = Span::minutes(5);
 
-const SPNEGO: &[u8] = &[0x2b, 6, 1, 5, 5, 2];
-const KERBEROS: &[u8] = &[0x2a, 0x86, 0x48, 0x86, 0xf7, 0x12, 1, 2, 2];
-const NTLM: &[u8] = b"NTLMSSP\0";
+const SPNEGO_OID: &[u8] = &[0x2b, 6, 1, 5, 5, 2];
+const KERBEROS_OID: &[u8] = &[0x2a, 0x86, 0x48, 0x86, 0xf7, 0x12, 1, 2, 2];
+const NTLM_MAGIC: &[u8] = b"NTLMSSP\0";
 
 /// The application numbers of the messages.
-const TICKET: u8 = 1;
-const AUTHENTICATOR: u8 = 2;
-const TICKET_CONTENT: u8 = 3;
-const AP_REQUEST: u8 = 14;
+const TICKET_TAG: u8 = 1;
+const AUTHENTICATOR_TAG: u8 = 2;
+const ENC_TICKET_PART_TAG: u8 = 3;
+const AP_REQUEST_TAG: u8 = 14;
 
 /// The key usages of RFC 4120, section 7.5.1.
-const FOR_TICKET: i32 = 2;
-const FOR_AUTHENTICATOR: i32 = 11;
+const KEY_USAGE_TICKET: i32 = 2;
+const KEY_USAGE_AUTHENTICATOR: i32 = 11;
 
 /// In the first byte of a ticket's flags: a postdated ticket that the domain has not validated.
-const INVALID: u8 = 0x01;
-const CONFOUNDER: usize = 16;
-const CHECKSUM: usize = 12;
+const INVALID_FLAG: u8 = 0x01;
+const CONFOUNDER_LEN: usize = 16;
+const CHECKSUM_LEN: usize = 12;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 pub enum KerberosError {
@@ -77,7 +77,7 @@ pub enum KerberosError {
 }
 
 /// The account that tickets are for.
-pub struct Service<'a> {
+pub struct KerberosService<'a> {
     /// The DNS name of its domain.
     pub realm: &'a str,
     /// The names from which the domain may have made the salt of its key.
@@ -97,34 +97,37 @@ pub struct KerberosPrincipal {
 /// A request that is not checked yet.
 pub struct KerberosRequest<'a> {
     realm: &'a str,
-    ticket: Encrypted<'a>,
-    authenticator: Encrypted<'a>,
+    ticket: EncryptedData<'a>,
+    authenticator: EncryptedData<'a>,
 }
 
-struct Encrypted<'a> {
+struct EncryptedData<'a> {
     kind: &'a [u8],
     bytes: &'a [u8],
 }
 
 impl<'a> KerberosRequest<'a> {
     pub fn parse(token: &'a [u8]) -> Result<Self, KerberosError> {
-        let is_ntlm = || token.windows(NTLM.len()).any(|window| window == NTLM);
+        let is_ntlm = || token.windows(NTLM_MAGIC.len()).any(|window| window == NTLM_MAGIC);
         Self::read(token)
             .ok_or_else(|| if is_ntlm() { KerberosError::Ntlm } else { KerberosError::Malformed })
     }
 
     fn read(token: &'a [u8]) -> Option<Self> {
-        let token = match of_mechanism(token, SPNEGO) {
-            Some(negotiation) => Fields::of(der::content(negotiation, CONTEXT)?)?.content(2, OCTETS)?,
+        let token = match of_mechanism(token, SPNEGO_OID) {
+            Some(negotiation) => {
+                DerFields::of(der::content(negotiation, CONTEXT_CLASS)?)?.content(2, OCTET_STRING)?
+            }
             None => token,
         };
-        let message = of_mechanism(token, KERBEROS).map_or(Some(token), |rest| rest.strip_prefix(&[1, 0]))?;
-        let request = Fields::of_message(message, AP_REQUEST)?;
-        let ticket = Fields::of_message(request.get(3)?, TICKET)?;
+        let message =
+            of_mechanism(token, KERBEROS_OID).map_or(Some(token), |rest| rest.strip_prefix(&[1, 0]))?;
+        let request = DerFields::of_message(message, AP_REQUEST_TAG)?;
+        let ticket = DerFields::of_message(request.get(3)?, TICKET_TAG)?;
         Some(Self {
             realm: ticket.text(1)?,
-            ticket: Encrypted::read(ticket.fields(3)?)?,
-            authenticator: Encrypted::read(request.fields(4)?)?,
+            ticket: EncryptedData::read(ticket.fields(3)?)?,
+            authenticator: EncryptedData::read(request.fields(4)?)?,
         })
     }
 
@@ -133,25 +136,32 @@ impl<'a> KerberosRequest<'a> {
         self.realm.eq_ignore_ascii_case(realm)
     }
 
-    pub fn accept(&self, service: &Service<'_>, now: Timestamp) -> Result<KerberosPrincipal, KerberosError> {
+    pub fn accept(
+        &self,
+        service: &KerberosService<'_>,
+        now: Timestamp,
+    ) -> Result<KerberosPrincipal, KerberosError> {
         let suite = suite(self.ticket.kind)?;
         let open = |name: &String| {
             // The salt has the parts of a name such as `HTTP/host` without their separator.
             let salt = format!("{}{}", service.realm.to_uppercase(), name.replace('/', ""));
             let key = suite.cipher().generate_key_from_password(service.password, salt.as_bytes()).ok()?;
             let key = Zeroizing::new(key);
-            Some((self.ticket.open(&suite, &key, FOR_TICKET)?, key))
+            Some((self.ticket.open(&suite, &key, KEY_USAGE_TICKET)?, key))
         };
         let (ticket, key) = service.names.iter().find_map(open).ok_or(KerberosError::WrongKey)?;
-        let ticket = Ticket::read(&ticket).ok_or(KerberosError::Malformed)?;
+        let ticket = DecryptedTicket::read(&ticket).ok_or(KerberosError::Malformed)?;
         if !ticket.realm.eq_ignore_ascii_case(service.realm) {
             return Err(KerberosError::ForeignUser);
         }
-        if ticket.is_invalid || now.plus(TOLERANCE) < ticket.start || ticket.end.plus(TOLERANCE) < now {
+        if ticket.is_invalid
+            || now.plus(MAX_CLOCK_SKEW) < ticket.start
+            || ticket.end.plus(MAX_CLOCK_SKEW) < now
+        {
             return Err(KerberosError::OutOfDate);
         }
         let made = self.made_at(&ticket)?;
-        if now.since(made).max(made.since(now)) > TOLERANCE {
+        if now.since(made).max(made.since(now)) > MAX_CLOCK_SKEW {
             return Err(KerberosError::ClockSkew);
         }
         let pac = ticket.pac.ok_or(KerberosError::NoPac)?;
@@ -164,10 +174,10 @@ impl<'a> KerberosRequest<'a> {
     }
 
     /// When the ticket's user made the authenticator.
-    fn made_at(&self, ticket: &Ticket<'_>) -> Result<Timestamp, KerberosError> {
-        let clear = self.authenticator.open(&suite(ticket.key_kind)?, ticket.key, FOR_AUTHENTICATOR);
+    fn made_at(&self, ticket: &DecryptedTicket<'_>) -> Result<Timestamp, KerberosError> {
+        let clear = self.authenticator.open(&suite(ticket.key_kind)?, ticket.key, KEY_USAGE_AUTHENTICATOR);
         let made = clear.and_then(|clear| {
-            let fields = Fields::of_message(&clear, AUTHENTICATOR)?;
+            let fields = DerFields::of_message(&clear, AUTHENTICATOR_TAG)?;
             let is_same =
                 fields.text(1)? == ticket.realm && fields.fields(2)?.content(1, SEQUENCE)? == ticket.name;
             fields.time(5).filter(|_| is_same)
@@ -177,7 +187,7 @@ impl<'a> KerberosRequest<'a> {
 }
 
 /// The decrypted part of a ticket.
-struct Ticket<'a> {
+struct DecryptedTicket<'a> {
     is_invalid: bool,
     key_kind: &'a [u8],
     key: &'a [u8],
@@ -189,14 +199,14 @@ struct Ticket<'a> {
     pac: Option<Pac<'a>>,
 }
 
-impl<'a> Ticket<'a> {
+impl<'a> DecryptedTicket<'a> {
     fn read(clear: &'a [u8]) -> Option<Self> {
-        let fields = Fields::of_message(clear, TICKET_CONTENT)?;
+        let fields = DerFields::of_message(clear, ENC_TICKET_PART_TAG)?;
         let key = fields.fields(1)?;
         Some(Self {
-            is_invalid: fields.content(0, BITS)?.get(1)? & INVALID != 0,
+            is_invalid: fields.content(0, BIT_STRING)?.get(1)? & INVALID_FLAG != 0,
             key_kind: key.content(0, INTEGER)?,
-            key: key.content(1, OCTETS)?,
+            key: key.content(1, OCTET_STRING)?,
             realm: fields.text(2)?,
             name: fields.fields(3)?.content(1, SEQUENCE)?,
             start: fields.time(if fields.get(6).is_some() { 6 } else { 5 })?,
@@ -206,14 +216,14 @@ impl<'a> Ticket<'a> {
     }
 }
 
-impl<'a> Encrypted<'a> {
-    fn read(fields: Fields<'a>) -> Option<Self> {
-        Some(Self { kind: fields.content(0, INTEGER)?, bytes: fields.content(2, OCTETS)? })
+impl<'a> EncryptedData<'a> {
+    fn read(fields: DerFields<'a>) -> Option<Self> {
+        Some(Self { kind: fields.content(0, INTEGER)?, bytes: fields.content(2, OCTET_STRING)? })
     }
 
     fn open(&self, suite: &CipherSuite, key: &[u8], usage: i32) -> Option<Zeroizing<Vec<u8>>> {
         let cipher = suite.cipher();
-        if key.len() != cipher.key_size() || self.bytes.len() < CONFOUNDER + CHECKSUM {
+        if key.len() != cipher.key_size() || self.bytes.len() < CONFOUNDER_LEN + CHECKSUM_LEN {
             return None;
         }
         // The library's own check of the checksum does not take constant time.
@@ -224,13 +234,13 @@ impl<'a> Encrypted<'a> {
             hmac::Context::with_key(&hmac::Key::new(hmac::HMAC_SHA1_FOR_LEGACY_USE_ONLY, &integrity_key));
         sum.update(&opened.confounder);
         sum.update(&clear);
-        bool::from(sum.sign().as_ref().get(..CHECKSUM)?.ct_eq(&opened.checksum)).then_some(clear)
+        bool::from(sum.sign().as_ref().get(..CHECKSUM_LEN)?.ct_eq(&opened.checksum)).then_some(clear)
     }
 }
 
 /// What follows the mechanism's id in a GSS-API token of this mechanism.
 fn of_mechanism<'a>(token: &'a [u8], mechanism: &[u8]) -> Option<&'a [u8]> {
-    let (tag, id, rest) = der::split(der::content(token, APPLICATION)?)?;
+    let (tag, id, rest) = der::split(der::content(token, APPLICATION_CLASS)?)?;
     (tag == OID && id == mechanism).then_some(rest)
 }
 

@@ -4,7 +4,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use futures::lock::Mutex as AsyncMutex;
 use passquorum_domain::config::factors::HttpMethod;
-use passquorum_domain::ports::{HttpRequest, ServiceError, Services};
+use passquorum_domain::ports::{ExternalServices, HttpRequest, ServiceError};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::webhook::WebhookUrl;
 use ring::digest::{SHA256, digest};
@@ -15,12 +15,12 @@ use std::sync::{Arc, Mutex, PoisonError};
 use zeroize::Zeroizing;
 
 /// The time for a request to a token server.
-pub const TIMEOUT: Span = Span::seconds(5);
+pub const REQUEST_TIMEOUT: Span = Span::seconds(5);
 /// A token that expires sooner than this is no longer used.
-const MARGIN: Span = Span::minutes(1);
+const EXPIRY_MARGIN: Span = Span::minutes(1);
 /// The assumed life of a token if the server does not give one, in seconds.
-const USUAL_LIFE: u64 = 300;
-const LONGEST_LIFE: u64 = 3600;
+const DEFAULT_TTL_SECS: u64 = 300;
+const MAX_TTL_SECS: u64 = 3600;
 /// The most clients whose tokens are kept. A realm has far fewer at a time.
 const MAX_CLIENTS: usize = 64;
 
@@ -37,7 +37,7 @@ pub struct ClientCredentials<'a> {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum TokenError {
+pub enum AccessTokenError {
     #[error("the OAuth token server: {0}")]
     Service(#[from] ServiceError),
     /// The answer may quote the request, so only its status is reported.
@@ -55,19 +55,19 @@ struct TokenResponse {
     expires_in: Value,
 }
 
-type Slot = Arc<AsyncMutex<Option<(Zeroizing<String>, Timestamp)>>>;
+type TokenSlot = Arc<AsyncMutex<Option<(Zeroizing<String>, Timestamp)>>>;
 
 #[derive(Clone, Default)]
-pub struct AccessTokens(Arc<Mutex<BTreeMap<Vec<u8>, Slot>>>);
+pub struct AccessTokenCache(Arc<Mutex<BTreeMap<Vec<u8>, TokenSlot>>>);
 
-impl AccessTokens {
+impl AccessTokenCache {
     /// A valid token. Callers with the same credentials wait for one request.
     pub async fn get(
         &self,
-        services: &dyn Services,
+        services: &dyn ExternalServices,
         credentials: &ClientCredentials<'_>,
         now: Timestamp,
-    ) -> Result<Zeroizing<String>, TokenError> {
+    ) -> Result<Zeroizing<String>, AccessTokenError> {
         let slot = self.slot(credentials);
         let mut held = slot.lock().await;
         if let Some((token, _)) = held.as_ref().filter(|(_, until)| now < *until) {
@@ -75,16 +75,17 @@ impl AccessTokens {
         }
         let answer = services.http(credentials.request()).await?;
         if !(200..300).contains(&answer.status) {
-            return Err(TokenError::Refused(answer.status));
+            return Err(AccessTokenError::Refused(answer.status));
         }
         let TokenResponse { access_token, expires_in } =
-            serde_json::from_slice(&answer.body).map_err(|_| TokenError::Malformed)?;
+            serde_json::from_slice(&answer.body).map_err(|_| AccessTokenError::Malformed)?;
         let token = Zeroizing::new(access_token);
         if token.is_empty() || !token.bytes().all(|byte| byte.is_ascii_graphic()) {
-            return Err(TokenError::Malformed);
+            return Err(AccessTokenError::Malformed);
         }
-        let life = expires_in.as_u64().or_else(|| expires_in.as_str()?.parse().ok()).unwrap_or(USUAL_LIFE);
-        *held = Some((token.clone(), now.plus(Span::seconds(life.min(LONGEST_LIFE))).minus(MARGIN)));
+        let life =
+            expires_in.as_u64().or_else(|| expires_in.as_str()?.parse().ok()).unwrap_or(DEFAULT_TTL_SECS);
+        *held = Some((token.clone(), now.plus(Span::seconds(life.min(MAX_TTL_SECS))).minus(EXPIRY_MARGIN)));
         Ok(token)
     }
 
@@ -94,7 +95,7 @@ impl AccessTokens {
     }
 
     /// The secret is part of the key, so that only who knows it gets the token.
-    fn slot(&self, credentials: &ClientCredentials<'_>) -> Slot {
+    fn slot(&self, credentials: &ClientCredentials<'_>) -> TokenSlot {
         let ClientCredentials { token_url, client, secret, scope, .. } = credentials;
         let key = Zeroizing::new(format!("{:?}", (token_url.as_str(), client, secret, scope)));
         let mut slots = self.0.lock().unwrap_or_else(PoisonError::into_inner);
@@ -125,7 +126,7 @@ impl ClientCredentials<'_> {
             headers,
             body: form.finish().into_bytes().into(),
             authorities: self.authorities.to_owned(),
-            timeout: TIMEOUT,
+            timeout: REQUEST_TIMEOUT,
         }
     }
 }
@@ -141,7 +142,7 @@ pub(crate) fn basic_authorization(client: &str, secret: &str) -> Zeroizing<Strin
 mod tests {
     use super::*;
     use async_trait::async_trait;
-    use passquorum_domain::ports::{Datagrams, HttpResponse};
+    use passquorum_domain::ports::{DatagramSocket, HttpResponse};
     use passquorum_domain::types::address::HostPort;
 
     /// Numbers its tokens, and knows one secret.
@@ -149,7 +150,7 @@ mod tests {
     struct TokenServer(Mutex<Vec<String>>);
 
     #[async_trait]
-    impl Services for TokenServer {
+    impl ExternalServices for TokenServer {
         async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
             let mut forms = self.0.lock().unwrap();
             let form = String::from_utf8(request.body.to_vec()).unwrap();
@@ -159,15 +160,15 @@ mod tests {
             Ok(HttpResponse { status, body: body.into_bytes().into() })
         }
 
-        async fn udp(&self, _: &HostPort) -> Result<Box<dyn Datagrams>, ServiceError> {
-            Err(ServiceError::Late)
+        async fn udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+            Err(ServiceError::Timeout)
         }
     }
 
     #[tokio::test]
     async fn a_token_is_kept_for_its_secret_until_shortly_before_it_expires_or_is_refused() {
         let server = TokenServer::default();
-        let tokens = AccessTokens::default();
+        let tokens = AccessTokenCache::default();
         let token_url = &"https://id.example/token".parse().unwrap();
         let own = ClientCredentials {
             token_url,
@@ -186,6 +187,9 @@ mod tests {
         let form = "grant_type=client_credentials&client_id=a+b&client_secret=s%26cret&scope=mail%2F.default";
         assert_eq!(*server.0.lock().unwrap(), [form; 3]);
         let guessed = ClientCredentials { secret: "other", ..own };
-        assert_eq!(tokens.get(&server, &guessed, Timestamp(542_000)).await, Err(TokenError::Refused(401)));
+        assert_eq!(
+            tokens.get(&server, &guessed, Timestamp(542_000)).await,
+            Err(AccessTokenError::Refused(401))
+        );
     }
 }

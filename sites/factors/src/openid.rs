@@ -12,28 +12,28 @@ mod request;
 mod tests;
 mod token;
 
-pub use error::{Endpoint, OpenIdError};
-pub use request::{Flow, Grant, Return, returning_to};
-pub use token::{IdToken, Identity};
+pub use error::{IssuerEndpoint, OpenIdError};
+pub use request::{AuthorizationFlow, AuthorizationGrant, AuthorizationResponse, returning_to};
+pub use token::{IdToken, OpenIdIdentity};
 
 use crate::oauth::basic_authorization;
-use passquorum_domain::config::factors::{HttpMethod, Issuer};
-use passquorum_domain::ports::{HttpRequest, Services};
+use passquorum_domain::config::factors::{HttpMethod, OidcIssuer};
+use passquorum_domain::ports::{ExternalServices, HttpRequest};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::webhook::WebhookUrl;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
-use token::Claims;
+use token::IdTokenClaims;
 use zeroize::Zeroizing;
 
 /// The time for one request. [`OpenIdClient::redeem`] makes up to three.
-pub const TIMEOUT: Span = Span::seconds(5);
+pub const REQUEST_TIMEOUT: Span = Span::seconds(5);
 /// How far the clocks of the issuer and the node may differ.
-pub const CLOCK_TOLERANCE: Span = Span::minutes(2);
+pub const MAX_CLOCK_SKEW: Span = Span::minutes(2);
 /// How long before its token a fresh sign-in may have happened.
-pub const FRESH: Span = Span::minutes(5);
+pub const MAX_AUTH_AGE: Span = Span::minutes(5);
 
-const ENTRA: [&str; 7] = [
+const ENTRA_HOST_SUFFIXES: [&str; 7] = [
     ".login.microsoftonline.com",
     ".login.microsoftonline.us",
     ".login.partner.microsoftonline.cn",
@@ -45,7 +45,7 @@ const ENTRA: [&str; 7] = [
 
 /// What an issuer publishes about itself.
 #[derive(Debug, Clone, Deserialize)]
-pub struct Metadata {
+pub struct IssuerMetadata {
     issuer: String,
     authorization_endpoint: WebhookUrl,
     token_endpoint: WebhookUrl,
@@ -58,10 +58,10 @@ pub struct Metadata {
     authorization_response_iss_parameter_supported: bool,
 }
 
-impl Metadata {
+impl IssuerMetadata {
     /// The address at which a user ends their session at the issuer, if it has one.
     #[must_use]
-    pub fn sign_out_address(&self, issuer: &Issuer, token: Option<&IdToken>) -> Option<String> {
+    pub fn sign_out_address(&self, issuer: &OidcIssuer, token: Option<&IdToken>) -> Option<String> {
         let mut fields = vec![("client_id", issuer.client.as_str())];
         fields.extend(token.map(|IdToken(token)| ("id_token_hint", token.as_str())));
         Some(with_query(self.end_session_endpoint.as_ref()?.as_str(), &fields))
@@ -73,7 +73,7 @@ impl Metadata {
     }
 
     /// Whether an issuer on the network names an endpoint without TLS, which would be on the node's own host.
-    fn leaves_tls(&self, issuer: &Issuer) -> bool {
+    fn leaves_tls(&self, issuer: &OidcIssuer) -> bool {
         let always = [&self.authorization_endpoint, &self.token_endpoint, &self.jwks_uri];
         let mut all = always.into_iter().chain(&self.userinfo_endpoint).chain(&self.end_session_endpoint);
         issuer.url.is_secure() && !all.all(WebhookUrl::is_secure)
@@ -82,35 +82,35 @@ impl Metadata {
 
 /// This realm as the client of one issuer.
 pub struct OpenIdClient<'a> {
-    pub services: &'a dyn Services,
-    pub issuer: &'a Issuer,
+    pub services: &'a dyn ExternalServices,
+    pub issuer: &'a OidcIssuer,
 }
 
 #[derive(Deserialize)]
-struct Tokens {
+struct IdTokenResponse {
     id_token: String,
     access_token: Option<String>,
 }
 
 /// The error of a token endpoint (RFC 6749, 5.2).
 #[derive(Deserialize)]
-struct Refusal {
+struct TokenErrorResponse {
     error: String,
 }
 
 impl OpenIdClient<'_> {
-    pub async fn discover(&self) -> Result<Metadata, OpenIdError> {
+    pub async fn discover(&self) -> Result<IssuerMetadata, OpenIdError> {
         let own = self.issuer.url.as_str();
         let mut url = format!("{}/.well-known/openid-configuration", own.trim_end_matches('/'));
         // Only then does Entra ID publish an application's own signing key, which mapped claims need.
-        if ENTRA.iter().any(|domain| format!(".{}", self.issuer.url.host()).ends_with(domain)) {
+        if ENTRA_HOST_SUFFIXES.iter().any(|domain| format!(".{}", self.issuer.url.host()).ends_with(domain)) {
             url = with_query(&url, &[("appid", &self.issuer.client)]);
         }
         let url = url.parse();
-        let url = url.map_err(|cause| OpenIdError::unreadable(Endpoint::Discovery, cause))?;
-        let metadata: Metadata = self.ask(Endpoint::Discovery, self.request(&url)).await?;
+        let url = url.map_err(|cause| OpenIdError::unreadable(IssuerEndpoint::Discovery, cause))?;
+        let metadata: IssuerMetadata = self.ask(IssuerEndpoint::Discovery, self.request(&url)).await?;
         if metadata.issuer != own {
-            return Err(OpenIdError::OtherIssuer(error::quoted(&metadata.issuer)));
+            return Err(OpenIdError::IssuerMismatch(error::quoted(&metadata.issuer)));
         }
         if metadata.leaves_tls(self.issuer) {
             return Err(OpenIdError::NoTls);
@@ -121,24 +121,25 @@ impl OpenIdClient<'_> {
     /// Redeems a code, and returns whom the issuer has signed in. `secret` is the client's, unless it is public.
     pub async fn redeem(
         &self,
-        metadata: &Metadata,
+        metadata: &IssuerMetadata,
         secret: Option<&str>,
-        grant: &Grant,
+        grant: &AuthorizationGrant,
         now: Timestamp,
-    ) -> Result<Identity, OpenIdError> {
+    ) -> Result<OpenIdIdentity, OpenIdError> {
         // RFC 9207: otherwise one issuer could get the code of another.
         match &grant.issuer {
             Some(named) if *named != metadata.issuer => {
-                return Err(OpenIdError::OtherIssuer(error::quoted(named)));
+                return Err(OpenIdError::IssuerMismatch(error::quoted(named)));
             }
             None if metadata.authorization_response_iss_parameter_supported => {
-                return Err(OpenIdError::UnnamedIssuer);
+                return Err(OpenIdError::MissingIssuer);
             }
             _ => {}
         }
-        let tokens: Tokens = self.ask(Endpoint::Token, self.token_request(metadata, secret, grant)).await?;
-        let keys: keys::KeySet = self.ask(Endpoint::Keys, self.request(&metadata.jwks_uri)).await?;
-        let mut claims = Claims::parse(&keys.open(&tokens.id_token)?)?;
+        let tokens: IdTokenResponse =
+            self.ask(IssuerEndpoint::Token, self.token_request(metadata, secret, grant)).await?;
+        let keys: keys::JwkSet = self.ask(IssuerEndpoint::Keys, self.request(&metadata.jwks_uri)).await?;
+        let mut claims = IdTokenClaims::parse(&keys.open(&tokens.id_token)?)?;
         let age = claims.check(self.issuer, &grant.flow, now)?;
         claims.check_groups(self.issuer)?;
         if claims.lacks_any_of(self.issuer)
@@ -146,7 +147,7 @@ impl OpenIdClient<'_> {
         {
             let mut request = self.request(url);
             request.headers.push(header("Authorization", format!("Bearer {token}")));
-            match self.ask(Endpoint::UserInfo, request).await {
+            match self.ask(IssuerEndpoint::UserInfo, request).await {
                 // AD FS leaves the groups claim out for a user without groups, and may refuse its own token here.
                 Err(OpenIdError::Status(_, 401 | 403)) if claims.has(&self.issuer.claim) => {}
                 more => claims.add(more?)?,
@@ -155,7 +156,12 @@ impl OpenIdClient<'_> {
         claims.identity(self.issuer, age, IdToken(tokens.id_token))
     }
 
-    fn token_request(&self, metadata: &Metadata, secret: Option<&str>, grant: &Grant) -> HttpRequest {
+    fn token_request(
+        &self,
+        metadata: &IssuerMetadata,
+        secret: Option<&str>,
+        grant: &AuthorizationGrant,
+    ) -> HttpRequest {
         let client = self.issuer.client.as_str();
         let verifier = grant.flow.verifier();
         let mut request = self.request(&metadata.token_endpoint);
@@ -185,27 +191,32 @@ impl OpenIdClient<'_> {
             headers: vec![header("Accept", "application/json".to_owned())],
             body: Zeroizing::default(),
             authorities: self.issuer.authorities.clone(),
-            timeout: TIMEOUT,
+            timeout: REQUEST_TIMEOUT,
         }
     }
 
-    async fn ask<T: DeserializeOwned>(&self, at: Endpoint, request: HttpRequest) -> Result<T, OpenIdError> {
-        let answer = self.services.http(request).await.map_err(|cause| OpenIdError::Away(at, cause))?;
+    async fn ask<T: DeserializeOwned>(
+        &self,
+        at: IssuerEndpoint,
+        request: HttpRequest,
+    ) -> Result<T, OpenIdError> {
+        let answer =
+            self.services.http(request).await.map_err(|cause| OpenIdError::Unreachable(at, cause))?;
         if answer.status == 200 {
             // The parser's own message may quote a token.
             return serde_json::from_slice(&answer.body).map_err(|cause| {
                 let cause = cause.to_string();
-                let is_harmless = cause.starts_with("missing field") || at == Endpoint::Discovery;
+                let is_harmless = cause.starts_with("missing field") || at == IssuerEndpoint::Discovery;
                 OpenIdError::unreadable(at, if is_harmless { &cause } else { "it is not the expected JSON" })
             });
         }
         let refusal = serde_json::from_slice(&answer.body).ok();
-        Err(match refusal.filter(|_| at == Endpoint::Token && (400..500).contains(&answer.status)) {
+        Err(match refusal.filter(|_| at == IssuerEndpoint::Token && (400..500).contains(&answer.status)) {
             // Some issuers have a word of their own for a wrong code.
-            Some(Refusal { error }) if error == "invalid_grant" || error == "invalid_code" => {
+            Some(TokenErrorResponse { error }) if error == "invalid_grant" || error == "invalid_code" => {
                 OpenIdError::CodeRefused
             }
-            Some(Refusal { error }) => OpenIdError::ClientRefused(error::quoted(&error)),
+            Some(TokenErrorResponse { error }) => OpenIdError::ClientRefused(error::quoted(&error)),
             None => OpenIdError::Status(at, answer.status),
         })
     }

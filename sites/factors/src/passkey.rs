@@ -10,7 +10,7 @@ mod public_key;
 mod tests;
 
 #[cfg(feature = "authenticator")]
-pub use authenticator::Authenticator;
+pub use authenticator::SoftwareAuthenticator;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -22,8 +22,8 @@ use serde_json::json;
 use subtle::ConstantTimeEq as _;
 
 /// The longest response, in bytes.
-pub const LARGEST: usize = 16 * 1024;
-const LONGEST_ID: usize = 1023;
+pub const MAX_RESPONSE_BYTES: usize = 16 * 1024;
+const MAX_CREDENTIAL_ID_LEN: usize = 1023;
 const TIMEOUT_MILLISECONDS: u32 = 300_000;
 
 const USER_PRESENT: u8 = 0x01;
@@ -39,7 +39,7 @@ pub struct RelyingParty {
 }
 
 /// The account of a new passkey, as its authenticator stores and shows it.
-pub struct Account<'a> {
+pub struct PasskeyUser<'a> {
     pub handle: &'a [u8],
     pub name: &'a str,
     pub display_name: &'a str,
@@ -47,7 +47,7 @@ pub struct Account<'a> {
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Passkey {
-    id: Bytes,
+    id: Base64UrlBytes,
     key: PublicKey,
 }
 
@@ -56,11 +56,11 @@ pub enum PasskeyError {
     #[error("the response cannot be read")]
     Malformed,
     #[error("the response belongs to another request")]
-    OtherChallenge,
+    ChallengeMismatch,
     #[error("the response comes from a page that is not among the sites")]
-    OtherOrigin,
+    OriginMismatch,
     #[error("the passkey belongs to another domain")]
-    OtherRelyingParty,
+    RelyingPartyMismatch,
     #[error("the authenticator did not verify its user")]
     NotVerified,
     #[error("the passkey's algorithm or key size is not supported")]
@@ -73,15 +73,15 @@ pub enum PasskeyError {
 
 /// Bytes that JSON has in base64url.
 #[derive(Debug, Clone, PartialEq, Eq)]
-struct Bytes(Vec<u8>);
+struct Base64UrlBytes(Vec<u8>);
 
-impl Serialize for Bytes {
+impl Serialize for Base64UrlBytes {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         URL_SAFE_NO_PAD.encode(&self.0).serialize(serializer)
     }
 }
 
-impl<'de> Deserialize<'de> for Bytes {
+impl<'de> Deserialize<'de> for Base64UrlBytes {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let text = String::deserialize(deserializer)?;
         URL_SAFE_NO_PAD.decode(text.trim_end_matches('=')).map(Self).map_err(serde::de::Error::custom)
@@ -89,33 +89,33 @@ impl<'de> Deserialize<'de> for Bytes {
 }
 
 #[derive(Deserialize)]
-struct Credential<R> {
-    id: Bytes,
+struct PublicKeyCredential<R> {
+    id: Base64UrlBytes,
     response: R,
 }
 
 #[derive(Deserialize)]
-struct Attestation {
+struct AttestationResponse {
     #[serde(rename = "clientDataJSON")]
-    client_data: Bytes,
+    client_data: Base64UrlBytes,
     #[serde(rename = "attestationObject")]
-    object: Bytes,
+    object: Base64UrlBytes,
 }
 
 #[derive(Deserialize)]
-struct Assertion {
+struct AssertionResponse {
     #[serde(rename = "clientDataJSON")]
-    client_data: Bytes,
+    client_data: Base64UrlBytes,
     #[serde(rename = "authenticatorData")]
-    authenticator_data: Bytes,
-    signature: Bytes,
+    authenticator_data: Base64UrlBytes,
+    signature: Base64UrlBytes,
 }
 
 #[derive(Deserialize)]
 struct ClientData {
     #[serde(rename = "type")]
     ceremony: String,
-    challenge: Bytes,
+    challenge: Base64UrlBytes,
     origin: String,
     #[serde(default, rename = "crossOrigin")]
     is_framed: bool,
@@ -136,10 +136,15 @@ pub fn is_public_suffix(domain: &str) -> bool {
 impl RelyingParty {
     /// The options for `navigator.credentials.create`. An authenticator that has one of `present` refuses.
     #[must_use]
-    pub fn creation_options(&self, challenge: &[u8], account: &Account<'_>, present: &[Passkey]) -> String {
+    pub fn creation_options(
+        &self,
+        challenge: &[u8],
+        account: &PasskeyUser<'_>,
+        present: &[Passkey],
+    ) -> String {
         let algorithms = PublicKey::ALGORITHMS.map(|number| json!({ "type": "public-key", "alg": number }));
         let present = present.iter().map(|passkey| json!({ "type": "public-key", "id": passkey.id }));
-        let Account { handle, name, display_name } = account;
+        let PasskeyUser { handle, name, display_name } = account;
         json!({
             "rp": { "id": self.id, "name": self.name },
             "user": { "id": URL_SAFE_NO_PAD.encode(handle), "name": name, "displayName": display_name },
@@ -177,14 +182,17 @@ impl RelyingParty {
 
     /// Checks the response to [`Self::creation_options`]. Returns the passkey and its signature counter.
     pub fn register(&self, challenge: &[u8], response: &str) -> Result<(Passkey, u32), PasskeyError> {
-        let Credential::<Attestation> { id, response } = parsed(response)?;
+        let PublicKeyCredential::<AttestationResponse> { id, response } = parsed(response)?;
         self.check_client("webauthn.create", challenge, &response.client_data)?;
         let object = cbor(&response.object.0)?;
         let data =
             entry(&object, &"authData".into()).and_then(Value::as_bytes).ok_or(PasskeyError::Malformed)?;
         let AuthenticatorData { flags, counter, rest } = self.authenticator_data(data)?;
         let (own_id, key) = attested(rest).ok_or(PasskeyError::Malformed)?;
-        if flags & HAS_CREDENTIAL == 0 || own_id != id.0 || !(1..=LONGEST_ID).contains(&own_id.len()) {
+        if flags & HAS_CREDENTIAL == 0
+            || own_id != id.0
+            || !(1..=MAX_CREDENTIAL_ID_LEN).contains(&own_id.len())
+        {
             return Err(PasskeyError::Malformed);
         }
         let key = PublicKey::from_cose(&cbor(key)?).ok_or(PasskeyError::UnsupportedKey)?;
@@ -199,8 +207,8 @@ impl RelyingParty {
         response: &str,
         passkeys: impl IntoIterator<Item = (T, &'p Passkey)>,
     ) -> Result<(T, u32), PasskeyError> {
-        let Credential::<Assertion> { id, response } = parsed(response)?;
-        let Assertion { client_data, authenticator_data, signature } = response;
+        let PublicKeyCredential::<AssertionResponse> { id, response } = parsed(response)?;
+        let AssertionResponse { client_data, authenticator_data, signature } = response;
         self.check_client("webauthn.get", challenge, &client_data)?;
         let counter = self.authenticator_data(&authenticator_data.0)?.counter;
         let found = passkeys.into_iter().find(|(_, passkey)| passkey.id == id);
@@ -213,13 +221,18 @@ impl RelyingParty {
         }
     }
 
-    fn check_client(&self, ceremony: &str, challenge: &[u8], json: &Bytes) -> Result<(), PasskeyError> {
+    fn check_client(
+        &self,
+        ceremony: &str,
+        challenge: &[u8],
+        json: &Base64UrlBytes,
+    ) -> Result<(), PasskeyError> {
         let client: ClientData = serde_json::from_slice(&json.0).map_err(|_| PasskeyError::Malformed)?;
         if client.ceremony != ceremony || !bool::from(client.challenge.0.ct_eq(challenge)) {
-            return Err(PasskeyError::OtherChallenge);
+            return Err(PasskeyError::ChallengeMismatch);
         }
         if client.is_framed || !self.origins.contains(&client.origin) {
-            return Err(PasskeyError::OtherOrigin);
+            return Err(PasskeyError::OriginMismatch);
         }
         Ok(())
     }
@@ -228,7 +241,7 @@ impl RelyingParty {
         let (party, rest) = data.split_first_chunk::<32>().ok_or(PasskeyError::Malformed)?;
         let (&[flags, counter @ ..], rest) = rest.split_first_chunk::<5>().ok_or(PasskeyError::Malformed)?;
         if party != digest(&SHA256, self.id.as_bytes()).as_ref() {
-            return Err(PasskeyError::OtherRelyingParty);
+            return Err(PasskeyError::RelyingPartyMismatch);
         }
         if flags & USER_PRESENT == 0 || flags & USER_VERIFIED == 0 {
             return Err(PasskeyError::NotVerified);
@@ -245,8 +258,8 @@ impl Passkey {
     }
 }
 
-fn parsed<R: serde::de::DeserializeOwned>(response: &str) -> Result<Credential<R>, PasskeyError> {
-    let short = Some(response).filter(|response| response.len() <= LARGEST);
+fn parsed<R: serde::de::DeserializeOwned>(response: &str) -> Result<PublicKeyCredential<R>, PasskeyError> {
+    let short = Some(response).filter(|response| response.len() <= MAX_RESPONSE_BYTES);
     short.and_then(|response| serde_json::from_str(response).ok()).ok_or(PasskeyError::Malformed)
 }
 

@@ -2,11 +2,11 @@
 
 mod numbering_plan;
 
-use passquorum_domain::config::factors::{NumberFormat, Parameter, Provider};
+use passquorum_domain::config::factors::{MessageProvider, NumberFormat, ProviderParameter};
 
-const LONGEST_TEXT: usize = 64;
+const MAX_INPUT_LEN: usize = 64;
 /// Words that address books put beside a number.
-const LABELS: [&str; 11] =
+const NUMBER_LABELS: [&str; 11] =
     ["tel", "phone", "mobile", "mobil", "cell", "handy", "work", "office", "home", "private", "privat"];
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -19,11 +19,11 @@ pub struct PhoneNumber {
 
 /// Why a provider cannot contact a number. It does not contain the number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum BadNumber {
+pub enum PhoneNumberError {
     #[error("it is not a single telephone number")]
     Malformed,
     #[error("its country has no number of this length that begins with these digits")]
-    Impossible,
+    InvalidLength,
     #[error("it could be a national or an international number; write it with + and the country code")]
     Ambiguous,
     #[error("it has no country code, and the provider has no country_code")]
@@ -36,30 +36,31 @@ pub enum BadNumber {
 
 impl PhoneNumber {
     /// Reads a number that this provider may contact.
-    pub fn for_provider(text: &str, provider: &Provider) -> Result<Self, BadNumber> {
+    pub fn for_provider(text: &str, provider: &MessageProvider) -> Result<Self, PhoneNumberError> {
         Self::parse(text, provider.country_code)?.allowed_by(provider)
     }
 
     /// Reads [`Self::canonical`] back. A code has reached a registered number, so no numbering plan overrules it.
-    pub fn registered(canonical: &str, provider: &Provider) -> Result<Self, BadNumber> {
-        let number = canonical.strip_prefix('+').ok_or(BadNumber::Malformed)?;
+    pub fn registered(canonical: &str, provider: &MessageProvider) -> Result<Self, PhoneNumberError> {
+        let number = canonical.strip_prefix('+').ok_or(PhoneNumberError::Malformed)?;
         let (digits, extension) = number.split_once('x').unwrap_or((number, ""));
         Self { digits: digits.to_owned(), extension: extension.to_owned(), written: canonical.to_owned() }
             .allowed_by(provider)
     }
 
-    fn allowed_by(self, provider: &Provider) -> Result<Self, BadNumber> {
+    fn allowed_by(self, provider: &MessageProvider) -> Result<Self, PhoneNumberError> {
         let prefixes = &provider.allowed_prefixes;
         let full = self.formatted(NumberFormat::Plus);
         if !prefixes.is_empty() && !prefixes.iter().any(|prefix| full.starts_with(prefix)) {
-            return Err(BadNumber::NotAllowed);
+            return Err(PhoneNumberError::NotAllowed);
         }
         // Without its extension the code would go to a switchboard.
-        let dials = provider.number_format == NumberFormat::Raw || provider.uses(Parameter::Extension);
-        if self.extension.is_empty() || dials { Ok(self) } else { Err(BadNumber::Extension) }
+        let dials =
+            provider.number_format == NumberFormat::Raw || provider.uses(ProviderParameter::Extension);
+        if self.extension.is_empty() || dials { Ok(self) } else { Err(PhoneNumberError::Extension) }
     }
 
-    pub(crate) fn parse(text: &str, country: Option<u16>) -> Result<Self, BadNumber> {
+    pub(crate) fn parse(text: &str, country: Option<u16>) -> Result<Self, PhoneNumberError> {
         let folded = passquorum_text::folded(text);
         let lower = without_labels(&folded);
         let marked = [";ext=", "ext.", "ext", "x", "#"].into_iter().find_map(|mark| lower.split_once(mark));
@@ -72,23 +73,23 @@ impl PhoneNumber {
         let is_list = main.split_once('/').is_some_and(|(first, _)| bare(first).len() > 9);
         let dialled = bare(main);
         let digits = dialled.strip_prefix('+').unwrap_or(&dialled);
-        if lower.len() > LONGEST_TEXT
+        if lower.len() > MAX_INPUT_LEN
             || is_list
             || (marked.is_some() && !is_extension)
             || !["", "()"].contains(&brackets.as_str())
             || digits.is_empty()
             || !digits.bytes().all(|byte| byte.is_ascii_digit())
         {
-            return Err(BadNumber::Malformed);
+            return Err(PhoneNumberError::Malformed);
         }
         let read = |dialled: &str| match dialled.strip_prefix('+') {
-            Some(digits) => numbering_plan::international(digits).ok_or(BadNumber::Impossible),
+            Some(digits) => numbering_plan::international(digits).ok_or(PhoneNumberError::InvalidLength),
             None => numbering_plan::dialled(dialled, country),
         };
         // People write `+34 (0)` out of habit, although Spain has no trunk prefix.
         let digits = read(&dialled).or_else(|_| read(&bare(&main.replacen("(0)", "", 1))))?;
         if !(7..=15).contains(&digits.len()) {
-            return Err(BadNumber::Impossible);
+            return Err(PhoneNumberError::InvalidLength);
         }
         let written = if text.trim().eq_ignore_ascii_case(lower) { text.trim() } else { lower };
         Ok(Self { digits, extension: extension.to_owned(), written: written.to_owned() })
@@ -124,9 +125,9 @@ impl PhoneNumber {
 }
 
 fn without_labels(text: &str) -> &str {
-    let before = LABELS.iter().find_map(|label| text.strip_prefix(label));
+    let before = NUMBER_LABELS.iter().find_map(|label| text.strip_prefix(label));
     let text = before.map_or(text, |rest| rest.trim_start_matches([':', '.', ' ']));
-    let after = LABELS.iter().find_map(|label| text.trim_end_matches(')').strip_suffix(label));
+    let after = NUMBER_LABELS.iter().find_map(|label| text.trim_end_matches(')').strip_suffix(label));
     after.map_or(text, |rest| rest.trim_end_matches(['(', ' ']))
 }
 
@@ -168,12 +169,12 @@ mod tests {
         ] {
             assert_eq!(PhoneNumber::parse(text, country).unwrap().canonical(), expected);
         }
-        assert_eq!(PhoneNumber::parse("030 123456", None), Err(BadNumber::NoCountry));
+        assert_eq!(PhoneNumber::parse("030 123456", None), Err(PhoneNumberError::NoCountry));
     }
 
     #[test]
     fn what_could_reach_another_person_is_refused_with_the_cause() {
-        use BadNumber::{Ambiguous, Impossible, Malformed};
+        use PhoneNumberError::{Ambiguous, InvalidLength, Malformed};
         for (text, country, cause) in [
             ("", 49, Malformed),
             ("+49 (30) (1)23456", 49, Malformed),
@@ -183,10 +184,10 @@ mod tests {
             ("030 1234567 / 1234568", 49, Malformed),
             ("0171 5550108, 0172 5550109", 49, Malformed),
             ("0800 1234 TAXI", 49, Malformed),
-            ("+49", 49, Impossible),
-            ("+049301234", 49, Impossible),
-            ("555-0143", 1, Impossible),
-            ("491715550110", 44, Impossible),
+            ("+49", 49, InvalidLength),
+            ("+049301234", 49, InvalidLength),
+            ("555-0143", 1, InvalidLength),
+            ("491715550110", 44, InvalidLength),
             ("491715550110", 49, Ambiguous),
             ("447700900123", 49, Ambiguous),
         ] {
@@ -207,8 +208,8 @@ mod tests {
         let mut provider = ProviderTemplate::TwilioCall.provider("call".parse().unwrap());
         provider.allowed_prefixes = vec!["+49".into()];
         assert_eq!(PhoneNumber::for_provider("004930123456", &provider).unwrap().masked(), "•••456");
-        assert_eq!(PhoneNumber::for_provider("+447700900123", &provider), Err(BadNumber::NotAllowed));
-        assert_eq!(PhoneNumber::for_provider("+4930123456 x7", &provider), Err(BadNumber::Extension));
+        assert_eq!(PhoneNumber::for_provider("+447700900123", &provider), Err(PhoneNumberError::NotAllowed));
+        assert_eq!(PhoneNumber::for_provider("+4930123456 x7", &provider), Err(PhoneNumberError::Extension));
         provider.start.body.push_str("&SendDigits=%EXTENSION%");
         assert_eq!(PhoneNumber::for_provider("+4930123456 x7", &provider).unwrap().extension(), "7");
     }

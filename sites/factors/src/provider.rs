@@ -7,33 +7,34 @@ mod escape;
 #[cfg(test)]
 mod tests;
 
-use crate::oauth::{AccessTokens, ClientCredentials, TokenError};
+use crate::oauth::{AccessTokenCache, AccessTokenError, ClientCredentials};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use escape::EscapeContext;
 use passquorum_domain::config::factors::{
-    BodyEncoding, Channel, HttpMethod, Parameter, Piece, Provider, ProviderRequest,
+    BodyEncoding, HttpMethod, MessageChannel, MessageProvider, ProviderParameter, ProviderRequest,
+    TemplateSegment,
 };
-use passquorum_domain::ports::{HttpRequest, HttpResponse, ServiceError, Services};
+use passquorum_domain::ports::{ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use zeroize::Zeroizing;
 
-const LONGEST_REFERENCE: usize = 256;
+const MAX_REFERENCE_LEN: usize = 256;
 
 pub struct ProviderClient {
-    pub services: Arc<dyn Services>,
-    pub provider: Provider,
+    pub services: Arc<dyn ExternalServices>,
+    pub provider: MessageProvider,
     pub password: Zeroizing<String>,
-    pub tokens: AccessTokens,
+    pub tokens: AccessTokenCache,
     pub now: Timestamp,
 }
 
 /// The values that are the same in all requests of one proof.
 #[derive(Clone, Default, Serialize, Deserialize)]
-pub struct Values {
+pub struct ProviderVariables {
     pub to: String,
     pub extension: String,
     pub account: String,
@@ -64,11 +65,11 @@ pub enum ProviderError {
     #[error("its settings lack this request, or a pattern is not valid")]
     Settings,
     #[error(transparent)]
-    Token(#[from] TokenError),
+    Token(#[from] AccessTokenError),
 }
 
 /// An answer with an expected status.
-struct Answer {
+struct ProviderResponse {
     status: u16,
     body: Zeroizing<String>,
     /// None if no pattern matches.
@@ -77,7 +78,12 @@ struct Answer {
 
 impl ProviderClient {
     /// Sends the message, and returns the provider's reference. `usual` applies if the provider has no message of its own.
-    pub async fn start(&self, values: &Values, code: &str, usual: &str) -> Result<String, ProviderError> {
+    pub async fn start(
+        &self,
+        values: &ProviderVariables,
+        code: &str,
+        usual: &str,
+    ) -> Result<String, ProviderError> {
         let request = &self.provider.start;
         let message = self.message(values, code, usual);
         let answer = self.ask(request, values, code, &message).await?;
@@ -87,7 +93,7 @@ impl ProviderClient {
                 let pattern =
                     ProviderRequest::pattern(&request.reference).map_err(|_| ProviderError::Settings)?;
                 let found = pattern.captures(&answer.body).and_then(|groups| groups.get(1));
-                let found = found.filter(|id| (1..=LONGEST_REFERENCE).contains(&id.len()));
+                let found = found.filter(|id| (1..=MAX_REFERENCE_LEN).contains(&id.len()));
                 found.map(|id| id.as_str().to_owned()).ok_or(ProviderError::NoReference)
             }
             Some(false) => Err(ProviderError::Refused(answer.status)),
@@ -96,30 +102,30 @@ impl ProviderClient {
     }
 
     /// Whether the user has approved. None while they have not decided.
-    pub async fn poll(&self, values: &Values) -> Result<Option<bool>, ProviderError> {
+    pub async fn poll(&self, values: &ProviderVariables) -> Result<Option<bool>, ProviderError> {
         let request = self.provider.poll.as_ref().ok_or(ProviderError::Settings)?;
         Ok(self.ask(request, values, "", "").await?.is_accepted)
     }
 
     /// Whether the provider accepts a typed code.
-    pub async fn check(&self, values: &Values, code: &str) -> Result<bool, ProviderError> {
+    pub async fn check(&self, values: &ProviderVariables, code: &str) -> Result<bool, ProviderError> {
         let request = self.provider.check.as_ref().ok_or(ProviderError::Settings)?;
         let answer = self.ask(request, values, code, "").await?;
         let otherwise = request.refused.is_empty().then_some(false);
         answer.is_accepted.or(otherwise).ok_or(ProviderError::Unmatched(answer.status))
     }
 
-    fn message(&self, values: &Values, code: &str, usual: &str) -> Zeroizing<String> {
-        let Provider { message, channel, sender_id, .. } = &self.provider;
+    fn message(&self, values: &ProviderVariables, code: &str, usual: &str) -> Zeroizing<String> {
+        let MessageProvider { message, channel, sender_id, .. } = &self.provider;
         // A voice would read the digits as one large number.
-        let pause = if *channel == Channel::Call { ", " } else { "" };
+        let pause = if *channel == MessageChannel::Call { ", " } else { "" };
         let code = Zeroizing::new(code.matches(|_: char| true).collect::<Vec<_>>().join(pause));
         let template = if message.is_empty() { usual } else { message };
         filled(template, EscapeContext::Plain, |parameter| match parameter {
-            Parameter::Code => &code,
-            Parameter::Number => &values.number,
-            Parameter::Account => &values.account,
-            Parameter::SenderId => sender_id,
+            ProviderParameter::Code => &code,
+            ProviderParameter::Number => &values.number,
+            ProviderParameter::Account => &values.account,
+            ProviderParameter::SenderId => sender_id,
             other => other.written(),
         })
     }
@@ -127,10 +133,10 @@ impl ProviderClient {
     async fn ask(
         &self,
         request: &ProviderRequest,
-        values: &Values,
+        values: &ProviderVariables,
         code: &str,
         message: &str,
-    ) -> Result<Answer, ProviderError> {
+    ) -> Result<ProviderResponse, ProviderError> {
         let response = self.send(request, || self.request(request, values, code, message)).await?;
         let status = response.status;
         let is_good = (200..300).contains(&response.status);
@@ -153,7 +159,7 @@ impl ProviderClient {
         } else {
             (is_good && matches(&request.accepted, true)?).then_some(true)
         };
-        Ok(Answer { status, body, is_accepted })
+        Ok(ProviderResponse { status, body, is_accepted })
     }
 
     /// A provider that answers 401 has done nothing, so the request goes again with a new token. Where 401 can also mean a wrong code, the
@@ -163,7 +169,8 @@ impl ProviderClient {
         template: &ProviderRequest,
         request: impl Fn() -> Result<HttpRequest, ProviderError>,
     ) -> Result<HttpResponse, ProviderError> {
-        let Provider { token_url: Some(token_url), user, token_scope, authorities, .. } = &self.provider
+        let MessageProvider { token_url: Some(token_url), user, token_scope, authorities, .. } =
+            &self.provider
         else {
             return Ok(self.services.http(request()?).await?);
         };
@@ -191,24 +198,24 @@ impl ProviderClient {
     fn request(
         &self,
         request: &ProviderRequest,
-        values: &Values,
+        values: &ProviderVariables,
         code: &str,
         message: &str,
     ) -> Result<HttpRequest, ProviderError> {
         let provider = &self.provider;
         let value = |parameter| match parameter {
-            Parameter::To => values.to.as_str(),
-            Parameter::Extension => &values.extension,
-            Parameter::Message => message,
-            Parameter::User => &provider.user,
-            Parameter::Pass => &self.password,
-            Parameter::SenderId => &provider.sender_id,
-            Parameter::RequestId => &values.request_id,
-            Parameter::Code => code,
-            Parameter::Account => &values.account,
-            Parameter::Reference => &values.reference,
-            Parameter::Number => &values.number,
-            Parameter::Language => &values.language,
+            ProviderParameter::To => values.to.as_str(),
+            ProviderParameter::Extension => &values.extension,
+            ProviderParameter::Message => message,
+            ProviderParameter::User => &provider.user,
+            ProviderParameter::Pass => &self.password,
+            ProviderParameter::SenderId => &provider.sender_id,
+            ProviderParameter::RequestId => &values.request_id,
+            ProviderParameter::Code => code,
+            ProviderParameter::Account => &values.account,
+            ProviderParameter::Reference => &values.reference,
+            ProviderParameter::Number => &values.number,
+            ProviderParameter::Language => &values.language,
         };
         let url = filled(&request.url, EscapeContext::Url, value);
         // A server resolves these segments, whatever their encoding.
@@ -254,11 +261,11 @@ impl ProviderClient {
 /// A language with the region that voices of Twilio and TeleSign have for it.
 #[must_use]
 pub fn voice_language(language: &Language) -> String {
-    const REGIONS: &str =
+    const DEFAULT_LOCALES: &str =
         "ar-AE cs-CZ da-DK el-GR en-US he-IL hi-IN ja-JP ko-KR nb-NO sv-SE uk-UA vi-VN zh-CN";
     let tag = language.as_str();
     let (general, region) = tag.split_once('-').unwrap_or((tag, tag));
-    let known = REGIONS.split(' ').find(|known| known.split('-').next() == Some(tag));
+    let known = DEFAULT_LOCALES.split(' ').find(|known| known.split('-').next() == Some(tag));
     known.map_or_else(|| format!("{general}-{}", region.to_uppercase()), str::to_owned)
 }
 
@@ -266,13 +273,13 @@ pub fn voice_language(language: &Language) -> String {
 fn filled<'v>(
     template: &str,
     place: EscapeContext,
-    value: impl Fn(Parameter) -> &'v str,
+    value: impl Fn(ProviderParameter) -> &'v str,
 ) -> Zeroizing<String> {
     let mut text = Zeroizing::new(String::new());
-    for piece in Parameter::pieces(template) {
+    for piece in ProviderParameter::pieces(template) {
         match piece {
-            Piece::Text(fixed) => text.push_str(fixed),
-            Piece::Parameter(parameter) => {
+            TemplateSegment::Text(fixed) => text.push_str(fixed),
+            TemplateSegment::Parameter(parameter) => {
                 value(parameter).chars().for_each(|one| place.write(one, &mut text))
             }
         }

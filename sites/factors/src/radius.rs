@@ -5,20 +5,20 @@ pub(crate) mod packet;
 mod tests;
 
 use packet::AccessRequest;
-use passquorum_domain::ports::{ServiceError, Services};
+use passquorum_domain::ports::{ExternalServices, ServiceError};
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::time::Span;
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 /// The longest password, in bytes.
-pub const LONGEST_PASSWORD: usize = 128;
+pub const MAX_PASSWORD_BYTES: usize = 128;
 /// The longest time between two copies of a request.
-const RETRANSMISSION: Span = Span::seconds(3);
+const MAX_RETRANSMIT_INTERVAL: Span = Span::seconds(3);
 /// How many unusable datagrams are skipped before the request is sent again.
-const STRAYS: usize = 8;
+const MAX_INVALID_DATAGRAMS: usize = 8;
 
-pub struct Server {
+pub struct RadiusEndpoint {
     pub address: HostPort,
     pub secret: Zeroizing<Vec<u8>>,
     pub timeout: Span,
@@ -27,7 +27,7 @@ pub struct Server {
     pub pushes: bool,
 }
 
-pub struct Question {
+pub struct RadiusRequest {
     pub user: String,
     pub password: Zeroizing<String>,
     pub nas_identifier: String,
@@ -36,15 +36,15 @@ pub struct Question {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Answer {
-    pub verdict: Verdict,
+pub struct RadiusResponse {
+    pub verdict: RadiusResponseCode,
     /// The text of `Reply-Message`, on one line.
     pub message: String,
     pub state: Option<Vec<u8>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Verdict {
+pub enum RadiusResponseCode {
     Accept,
     Reject,
     Challenge,
@@ -57,7 +57,7 @@ pub enum RadiusError {
     #[error(
         "it did not answer in time; a server also stays silent if the shared secret is wrong, or if this node is not among its clients"
     )]
-    Silent,
+    Timeout,
     #[error("its answer was made with another shared secret; enter the same one on both sides")]
     WrongSecret,
     #[error("its answer has no Message-Authenticator; update the server, or set accept_unsigned for it")]
@@ -65,26 +65,26 @@ pub enum RadiusError {
     #[error("its answer is no RADIUS answer to this request")]
     Malformed,
     #[error("the user name or the password does not fit into a request")]
-    DoesNotFit,
+    InvalidLength,
 }
 
 /// Asks one server. Every copy of the request is the same packet, so the server checks it once. `random` must be unpredictable
 /// and new.
 pub async fn ask(
-    services: &dyn Services,
-    server: &Server,
-    question: &Question,
+    services: &dyn ExternalServices,
+    server: &RadiusEndpoint,
+    question: &RadiusRequest,
     random: [u8; 17],
-) -> Result<Answer, RadiusError> {
+) -> Result<RadiusResponse, RadiusError> {
     let request = AccessRequest::new(question, &server.secret, random)?;
     let mut socket = services.udp(&server.address).await?;
-    let copies = if server.pushes { 1 } else { server.timeout.0.div_ceil(RETRANSMISSION.0).max(2) };
-    let mut cause = RadiusError::Silent;
+    let copies = if server.pushes { 1 } else { server.timeout.0.div_ceil(MAX_RETRANSMIT_INTERVAL.0).max(2) };
+    let mut cause = RadiusError::Timeout;
     for _ in 0..copies {
         socket.send(request.bytes()).await?;
-        for _ in 0..STRAYS {
+        for _ in 0..MAX_INVALID_DATAGRAMS {
             let datagram = match socket.receive(Span(server.timeout.0 / copies)).await {
-                Err(ServiceError::Late) => break,
+                Err(ServiceError::Timeout) => break,
                 other => other?,
             };
             match request.read(&datagram, server) {

@@ -7,18 +7,18 @@ use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
 use zeroize::{ZeroizeOnDrop, Zeroizing};
 
-pub const DIGITS: u8 = 6;
+pub const CODE_DIGITS: u8 = 6;
 /// How many time steps an app's clock may be off: five minutes.
-pub const MOST_DRIFT: i8 = 10;
+pub const MAX_DRIFT_STEPS: i8 = 10;
 const STEP_MILLISECONDS: u64 = 30_000;
 
 /// The key that an app shares with the realm.
 #[derive(Serialize, Deserialize, ZeroizeOnDrop)]
-pub struct Key([u8; 20]);
+pub struct TotpKey([u8; 20]);
 
 /// The time step that a code belongs to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Match {
+pub struct TotpMatch {
     pub step: u64,
     /// By how many steps that is ahead of the present one.
     pub drift: i8,
@@ -29,7 +29,7 @@ pub fn step_at(now: Timestamp) -> u64 {
     now.0 / STEP_MILLISECONDS
 }
 
-impl Key {
+impl TotpKey {
     /// A key from the first of these random bytes.
     #[must_use]
     pub fn new(random: &[u8; 32]) -> Self {
@@ -76,23 +76,24 @@ impl Key {
         Zeroizing::new(format!("{:06}", (number & 0x7fff_ffff) % 1_000_000))
     }
 
-    /// Finds the code of an app that is being registered, whose clock may be off by [`MOST_DRIFT`].
+    /// Finds the code of an app that is being registered, whose clock may be off by [`MAX_DRIFT_STEPS`].
     #[must_use]
-    pub fn find_first(&self, typed: &str, now: Timestamp) -> Option<Match> {
-        self.find_among(typed, now, -MOST_DRIFT..=MOST_DRIFT)
+    pub fn find_first(&self, typed: &str, now: Timestamp) -> Option<TotpMatch> {
+        self.find_among(typed, now, -MAX_DRIFT_STEPS..=MAX_DRIFT_STEPS)
     }
 
     /// Finds a code within one step of the app's last drift, or of the right time: its user may have set the clock.
     #[must_use]
-    pub fn find(&self, typed: &str, now: Timestamp, drift: i8) -> Option<Match> {
+    pub fn find(&self, typed: &str, now: Timestamp, drift: i8) -> Option<TotpMatch> {
         let is_near = |tried: &i8| tried.abs_diff(drift) <= 1 || tried.abs() <= 1;
-        self.find_among(typed, now, (-MOST_DRIFT..=MOST_DRIFT).filter(is_near))
+        self.find_among(typed, now, (-MAX_DRIFT_STEPS..=MAX_DRIFT_STEPS).filter(is_near))
     }
 
-    fn find_among(&self, typed: &str, now: Timestamp, drifts: impl Iterator<Item = i8>) -> Option<Match> {
+    fn find_among(&self, typed: &str, now: Timestamp, drifts: impl Iterator<Item = i8>) -> Option<TotpMatch> {
         let matched = |drift: i8| {
             let step = step_at(now).checked_add_signed(drift.into())?;
-            bool::from(self.code(step).as_bytes().ct_eq(typed.as_bytes())).then_some(Match { step, drift })
+            bool::from(self.code(step).as_bytes().ct_eq(typed.as_bytes()))
+                .then_some(TotpMatch { step, drift })
         };
         drifts.filter_map(matched).last()
     }
@@ -102,8 +103,8 @@ impl Key {
 mod tests {
     use super::*;
 
-    fn key() -> Key {
-        Key(*b"12345678901234567890")
+    fn key() -> TotpKey {
+        TotpKey(*b"12345678901234567890")
     }
 
     #[test]
@@ -142,6 +143,6 @@ mod tests {
             "otpauth://totp/A%26B%20%20S%C3%BCd:j%20doe%3Fx%3D1?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&issuer=A%26B%20%20S%C3%BCd"
         );
         assert_eq!(*key().text(), "GEZD GNBV GY3T QOJQ GEZD GNBV GY3T QOJQ");
-        assert_eq!(Key::parse(&key().text()).unwrap().0, key().0);
+        assert_eq!(TotpKey::parse(&key().text()).unwrap().0, key().0);
     }
 }

@@ -7,7 +7,7 @@ use passquorum_domain::types::utc;
 use std::fmt;
 use std::str::FromStr;
 
-const DAY: u64 = Span::days(1).0;
+const MILLIS_PER_DAY: u64 = Span::days(1).0;
 
 /// A date, as the number of days since 1970 began.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -15,7 +15,7 @@ pub struct Day(u64);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("enter the date as YYYY-MM-DD, such as 2026-03-31")]
-pub struct NotADay;
+pub struct ParseDayError;
 
 impl Day {
     #[must_use]
@@ -25,27 +25,29 @@ impl Day {
 }
 
 impl FromStr for Day {
-    type Err = NotADay;
+    type Err = ParseDayError;
 
-    fn from_str(text: &str) -> Result<Self, NotADay> {
-        utc::parse(&format!("{}T00:00:00Z", text.trim())).map(|at| Self(at.0 / DAY)).ok_or(NotADay)
+    fn from_str(text: &str) -> Result<Self, ParseDayError> {
+        utc::parse(&format!("{}T00:00:00Z", text.trim()))
+            .map(|at| Self(at.0 / MILLIS_PER_DAY))
+            .ok_or(ParseDayError)
     }
 }
 
 impl fmt::Display for Day {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&utc::Moment::from(Timestamp(self.0.saturating_mul(DAY))).date)
+        f.write_str(&utc::DateTimeParts::from(Timestamp(self.0.saturating_mul(MILLIS_PER_DAY))).date)
     }
 }
 
 /// Whole days, both ends included.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Period {
+pub struct DateRange {
     pub first: Day,
     pub last: Day,
 }
 
-impl Period {
+impl DateRange {
     #[must_use]
     pub fn ending(last: Day, days: u16) -> Self {
         Self { first: last.plus(1 - i64::from(days)), last }
@@ -79,12 +81,12 @@ impl Calendar {
 
     #[must_use]
     pub fn day(self, at: Timestamp) -> Day {
-        Day(self.local(at).0 / DAY)
+        Day(self.local(at).0 / MILLIS_PER_DAY)
     }
 
     /// The first instant of a period, and the first after it.
-    pub(crate) fn bounds(self, period: Period) -> std::ops::Range<Timestamp> {
-        let start = |day: Day| self.zone.instant(Timestamp(day.0.saturating_mul(DAY)));
+    pub(crate) fn bounds(self, period: DateRange) -> std::ops::Range<Timestamp> {
+        let start = |day: Day| self.zone.instant(Timestamp(day.0.saturating_mul(MILLIS_PER_DAY)));
         start(period.first)..start(period.last.plus(1))
     }
 

@@ -1,8 +1,8 @@
 //! A table as CSV (RFC 4180) that spreadsheets open as it is meant.
 
-use crate::table::Table;
+use crate::table::ReportData;
 
-impl Table {
+impl ReportData {
     /// The byte order mark makes Excel read UTF-8.
     #[must_use]
     pub fn to_csv(&self) -> Vec<u8> {

@@ -1,8 +1,8 @@
 //! The numbers of the dashboard. They name no user.
 
-use crate::calendar::{Calendar, Day, Period};
+use crate::calendar::{Calendar, DateRange, Day};
 use crate::scan::scan;
-use passquorum_domain::ports::history::{Entry, History, HistoryError, Selection};
+use passquorum_domain::ports::history::{History, HistoryEntry, HistoryError, HistoryFilter};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::audit::EventOutcome::{Failure, Success, Unknown};
 use passquorum_domain::types::time::Timestamp;
@@ -20,7 +20,7 @@ pub struct DayCount {
 }
 
 impl DayCount {
-    fn add(&mut self, entry: &Entry) {
+    fn add(&mut self, entry: &HistoryEntry) {
         match (entry.event.as_str(), entry.outcome) {
             ("password.reset" | "password.change", Success) => self.passwords += 1,
             // A bulk task would dwarf what users and operators do.
@@ -37,7 +37,7 @@ impl DayCount {
 pub async fn by_day(
     history: &dyn History,
     calendar: Calendar,
-    period: Period,
+    period: DateRange,
 ) -> Result<BTreeMap<Day, DayCount>, HistoryError> {
     let events = vec![
         "password.reset",
@@ -49,9 +49,9 @@ pub async fn by_day(
         "mail.send",
     ];
     let bounds = calendar.bounds(period);
-    let selection = Selection { from: bounds.start, until: bounds.end, events, person: None };
+    let selection = HistoryFilter { from: bounds.start, until: bounds.end, events, person: None };
     let mut days: BTreeMap<_, _> = period.days().map(|day| (day, DayCount::default())).collect();
-    let visit = |entry: &Entry| {
+    let visit = |entry: &HistoryEntry| {
         days.entry(calendar.day(entry.at)).or_default().add(entry);
         ControlFlow::Continue(())
     };
@@ -63,10 +63,10 @@ pub async fn by_day(
 pub async fn last_backup(
     history: &dyn History,
     calendar: Calendar,
-    period: Period,
+    period: DateRange,
 ) -> Result<Option<Timestamp>, HistoryError> {
     let bounds = calendar.bounds(period);
     let selection =
-        Selection { from: bounds.start, until: bounds.end, events: vec!["realm.backup"], person: None };
+        HistoryFilter { from: bounds.start, until: bounds.end, events: vec!["realm.backup"], person: None };
     Ok(history.read(&selection, None, 1).await?.first().map(|(_, entry)| entry.at))
 }

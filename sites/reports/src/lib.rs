@@ -17,15 +17,15 @@ mod users;
 mod xlsx;
 
 pub use action_filter::ActionFilter;
-pub use calendar::{Calendar, Day, NotADay, Period};
+pub use calendar::{Calendar, DateRange, Day, ParseDayError};
 pub use daily::{DayCount, by_day, last_backup};
-pub use query::Query;
-pub use table::{Cell, Rows, Table};
+pub use query::ReportQuery;
+pub use table::{ReportCell, ReportData, RowRange};
 pub use xlsx::XlsxError;
 
 use passquorum_domain::config::{RealmConfig, ReportKind};
 use passquorum_domain::ports::history::{History, HistoryError};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::KeyedHash;
 use std::collections::HashSet;
 use user_list::UserList;
@@ -38,7 +38,7 @@ pub struct ReportSources<'a> {
     pub history: &'a dyn History,
     pub sign_in_keys: SignInKeys<'a>,
     /// It has the users' credentials.
-    pub state: &'a State,
+    pub state: &'a RealmState,
     /// The users who have security questions, if that is known. Only [`ReportKind::UserMethods`] needs them.
     pub with_questions: Option<HashSet<KeyedHash>>,
 }
@@ -47,11 +47,11 @@ pub struct ReportSources<'a> {
 pub async fn report(
     ReportSources { history, sign_in_keys, state, with_questions }: ReportSources<'_>,
     config: &RealmConfig,
-    query: &Query,
-    rows: Rows,
-) -> Result<Table, HistoryError> {
+    query: &ReportQuery,
+    rows: RowRange,
+) -> Result<ReportData, HistoryError> {
     let roster = UserList::new(config, query, history.users().await?, sign_in_keys);
-    let mut table = Table::new(query.kind, rows, Calendar::of(config), roster.counted());
+    let mut table = ReportData::new(query.kind, rows, Calendar::of(config), roster.counted());
     table.missed = roster.missed();
     match query.kind {
         ReportKind::Policies => users::policies(&roster, &mut table),
@@ -65,8 +65,8 @@ pub async fn report(
         ReportKind::UserActions => actions::of_users(history, &roster, &mut table).await?,
         ReportKind::HelpdeskActions => actions::of_operators(history, &roster, &mut table).await?,
         ReportKind::Operators => rankings::operators(history, &roster, &mut table).await?,
-        ReportKind::MostLocked => rankings::most_locked(history, &roster, &mut table).await?,
-        ReportKind::MostHelped => rankings::most_helped(history, &roster, &mut table).await?,
+        ReportKind::TopLocked => rankings::most_locked(history, &roster, &mut table).await?,
+        ReportKind::TopHelped => rankings::most_helped(history, &roster, &mut table).await?,
     }
     Ok(table)
 }

@@ -1,7 +1,7 @@
 //! What a reader asks for: a report, its period, and the users that it covers.
 
 use crate::action_filter::ActionFilter;
-use crate::calendar::{Day, Period};
+use crate::calendar::{DateRange, Day};
 use passquorum_domain::config::{PeriodDirection, ReportKind};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash, PolicyId};
@@ -9,9 +9,9 @@ use std::fmt;
 
 /// Policy, domain and OU are those of the user at the latest census, not those at the time of an action.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Query {
+pub struct ReportQuery {
     pub kind: ReportKind,
-    pub period: Period,
+    pub period: DateRange,
     pub policy: Option<PolicyId>,
     pub connection: Option<ConnectionId>,
     /// Only users in this OU or below it.
@@ -22,7 +22,7 @@ pub struct Query {
 }
 
 /// The report's title, with its period if it has one.
-impl fmt::Display for Query {
+impl fmt::Display for ReportQuery {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.kind.title())?;
         self.action.map_or(Ok(()), |action| write!(f, " ({})", action.label))?;
@@ -30,13 +30,13 @@ impl fmt::Display for Query {
     }
 }
 
-impl Query {
+impl ReportQuery {
     /// A report about all users, over some days that end or begin with `day`.
     #[must_use]
     pub fn around(kind: ReportKind, day: Day, days: u16) -> Self {
         let period = match kind.direction() {
-            Some(PeriodDirection::Future) => Period::beginning(day, days),
-            Some(PeriodDirection::Past) | None => Period::ending(day, days),
+            Some(PeriodDirection::Future) => DateRange::beginning(day, days),
+            Some(PeriodDirection::Past) | None => DateRange::ending(day, days),
         };
         Self { kind, period, policy: None, connection: None, unit: None, person: None, action: None }
     }

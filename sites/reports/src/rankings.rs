@@ -1,9 +1,9 @@
 //! Reports that count actions for each user or operator, highest first.
 
 use crate::scan::scan;
-use crate::table::{Cell, Table};
+use crate::table::{ReportCell, ReportData};
 use crate::user_list::UserList;
-use passquorum_domain::ports::history::{Entry, History, HistoryError};
+use passquorum_domain::ports::history::{History, HistoryEntry, HistoryError};
 use passquorum_domain::state::audit::{Actor, EventOutcome};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
@@ -11,12 +11,12 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 use std::ops::ControlFlow;
 
-type Done = Result<(), HistoryError>;
+type RankingResult = Result<(), HistoryError>;
 
 /// A column of numbers: its name, and the events that it counts.
-type Counter = (&'static str, &'static [&'static str]);
+type CountColumn = (&'static str, &'static [&'static str]);
 
-const ALL_HELP: &[&str] = &[
+const HELPDESK_EVENTS: &[&str] = &[
     "password.reset",
     "account.unlock",
     "attempt.unlock",
@@ -27,51 +27,63 @@ const ALL_HELP: &[&str] = &[
     "method.remove",
 ];
 
-const HELP: [Counter; 4] = [
-    ("All tasks", ALL_HELP),
+const HELPDESK_COLUMNS: [CountColumn; 4] = [
+    ("All tasks", HELPDESK_EVENTS),
     ("Password resets", &["password.reset"]),
     ("Unlocks", &["account.unlock", "attempt.unlock"]),
     ("Passcodes", &["passcode.assign"]),
 ];
 
-const LOCKS: [Counter; 2] =
+const LOCKOUT_COLUMNS: [CountColumn; 2] =
     [("Locks", &["attempt.last"]), ("Wrong attempts", &["attempt.last", "attempt.check"])];
 
 /// The operator, if the entry is a task of the helpdesk that succeeded.
-fn helper(entry: &Entry) -> Option<KeyedHash> {
+fn helper(entry: &HistoryEntry) -> Option<KeyedHash> {
     match (&entry.actor, entry.outcome) {
         (Actor::Helpdesk(operator), EventOutcome::Success) => Some(*operator),
         _ => None,
     }
 }
 
-pub(crate) async fn operators(history: &dyn History, roster: &UserList<'_>, table: &mut Table) -> Done {
-    rank(history, roster, table, "Operator", HELP, helper).await
+pub(crate) async fn operators(
+    history: &dyn History,
+    roster: &UserList<'_>,
+    table: &mut ReportData,
+) -> RankingResult {
+    rank(history, roster, table, "Operator", HELPDESK_COLUMNS, helper).await
 }
 
-pub(crate) async fn most_helped(history: &dyn History, roster: &UserList<'_>, table: &mut Table) -> Done {
-    rank(history, roster, table, "User", HELP, |entry| helper(entry).and(entry.subject)).await
+pub(crate) async fn most_helped(
+    history: &dyn History,
+    roster: &UserList<'_>,
+    table: &mut ReportData,
+) -> RankingResult {
+    rank(history, roster, table, "User", HELPDESK_COLUMNS, |entry| helper(entry).and(entry.subject)).await
 }
 
-pub(crate) async fn most_locked(history: &dyn History, roster: &UserList<'_>, table: &mut Table) -> Done {
-    let failed = |entry: &Entry| entry.subject.filter(|_| entry.outcome == EventOutcome::Failure);
-    rank(history, roster, table, "User", LOCKS, failed).await
+pub(crate) async fn most_locked(
+    history: &dyn History,
+    roster: &UserList<'_>,
+    table: &mut ReportData,
+) -> RankingResult {
+    let failed = |entry: &HistoryEntry| entry.subject.filter(|_| entry.outcome == EventOutcome::Failure);
+    rank(history, roster, table, "User", LOCKOUT_COLUMNS, failed).await
 }
 
 /// Counts each entry for the person whom `whose` returns.
 async fn rank<const N: usize>(
     history: &dyn History,
     roster: &UserList<'_>,
-    table: &mut Table,
+    table: &mut ReportData,
     who: &str,
-    counters: [Counter; N],
-    whose: fn(&Entry) -> Option<KeyedHash>,
-) -> Done {
+    counters: [CountColumn; N],
+    whose: fn(&HistoryEntry) -> Option<KeyedHash>,
+) -> RankingResult {
     let mut events: Vec<_> = counters.iter().flat_map(|(_, events)| events.iter().copied()).collect();
     events.sort_unstable();
     events.dedup();
     let mut counts: HashMap<KeyedHash, ([u64; N], Timestamp)> = HashMap::new();
-    let visit = |entry: &Entry| {
+    let visit = |entry: &HistoryEntry| {
         if let Some(person) = roster.subject_of(entry).and(whose(entry)) {
             let (numbers, latest) = counts.entry(person).or_insert(([0; N], entry.at));
             *latest = entry.at.max(*latest);
@@ -89,8 +101,8 @@ async fn rank<const N: usize>(
     table.name_time_column("Latest");
     table.name_columns(&["OU"]);
     table.fill(ranked, |(person, (numbers, latest))| {
-        let cells = std::iter::once(roster.name(person)).chain(numbers.map(Cell::Number));
-        cells.chain([Cell::Time(latest), roster.unit(person)]).collect()
+        let cells = std::iter::once(roster.name(person)).chain(numbers.map(ReportCell::Number));
+        cells.chain([ReportCell::Time(latest), roster.unit(person)]).collect()
     });
     Ok(())
 }

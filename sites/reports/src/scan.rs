@@ -1,19 +1,19 @@
 //! Reads the history page by page, latest first.
 
-use passquorum_domain::ports::history::{Entry, History, HistoryError, Selection};
+use passquorum_domain::ports::history::{History, HistoryEntry, HistoryError, HistoryFilter};
 use passquorum_domain::state::audit::EventOutcome;
 use std::ops::ControlFlow;
 
-const PAGE: usize = 5_000;
+const PAGE_SIZE: usize = 5_000;
 
 /// Passes each entry that has a result to `visit`, until that breaks.
 pub(crate) async fn scan(
     history: &dyn History,
-    selection: &Selection,
-    mut visit: impl FnMut(&Entry) -> ControlFlow<()>,
+    selection: &HistoryFilter,
+    mut visit: impl FnMut(&HistoryEntry) -> ControlFlow<()>,
 ) -> Result<(), HistoryError> {
-    let ended = |entry: &Entry| {
-        if entry.outcome == EventOutcome::Begun { ControlFlow::Continue(()) } else { visit(entry) }
+    let ended = |entry: &HistoryEntry| {
+        if entry.outcome == EventOutcome::Started { ControlFlow::Continue(()) } else { visit(entry) }
     };
     scan_all(history, selection, ended).await
 }
@@ -21,13 +21,13 @@ pub(crate) async fn scan(
 /// The same with the entries that only begin something.
 pub(crate) async fn scan_all(
     history: &dyn History,
-    selection: &Selection,
-    mut visit: impl FnMut(&Entry) -> ControlFlow<()>,
+    selection: &HistoryFilter,
+    mut visit: impl FnMut(&HistoryEntry) -> ControlFlow<()>,
 ) -> Result<(), HistoryError> {
     let mut before = None;
     loop {
-        let page = history.read(selection, before, PAGE).await?;
-        if page.iter().map(|(_, entry)| entry).try_for_each(&mut visit).is_break() || page.len() < PAGE {
+        let page = history.read(selection, before, PAGE_SIZE).await?;
+        if page.iter().map(|(_, entry)| entry).try_for_each(&mut visit).is_break() || page.len() < PAGE_SIZE {
             return Ok(());
         }
         before = page.last().map(|(place, _)| *place);

@@ -7,13 +7,13 @@ use std::borrow::Cow;
 use std::ops::ControlFlow;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Cell {
+pub enum ReportCell {
     Text(String),
     Number(u64),
     Time(Timestamp),
 }
 
-impl Cell {
+impl ReportCell {
     pub(crate) fn text(text: impl Into<String>) -> Self {
         Self::Text(text.into())
     }
@@ -21,21 +21,21 @@ impl Cell {
 
 /// Which rows of a report are wanted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Rows {
+pub struct RowRange {
     pub skip: usize,
     pub most: usize,
 }
 
-impl Rows {
+impl RowRange {
     /// As many as a file may have. A node builds a file in memory.
     pub const FILE: Self = Self { skip: 0, most: 200_000 };
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Table {
+pub struct ReportData {
     pub kind: ReportKind,
     pub columns: Vec<String>,
-    pub rows: Vec<Vec<Cell>>,
+    pub rows: Vec<Vec<ReportCell>>,
     /// Whether the report has rows after these.
     pub has_more: bool,
     pub calendar: Calendar,
@@ -44,13 +44,13 @@ pub struct Table {
     /// The domains of which the latest census has no user.
     pub(crate) missed: Vec<String>,
     /// The rows that are still to be skipped, and the most that are kept.
-    wanted: Rows,
+    wanted: RowRange,
 }
 
-impl Table {
+impl ReportData {
     pub(crate) fn new(
         kind: ReportKind,
-        wanted: Rows,
+        wanted: RowRange,
         calendar: Calendar,
         counted: Vec<(String, Timestamp)>,
     ) -> Self {
@@ -76,7 +76,7 @@ impl Table {
     }
 
     /// Offers the report's next row. Breaks once the table is full.
-    pub(crate) fn offer(&mut self, row: impl FnOnce() -> Vec<Cell>) -> ControlFlow<()> {
+    pub(crate) fn offer(&mut self, row: impl FnOnce() -> Vec<ReportCell>) -> ControlFlow<()> {
         if let Some(left) = self.wanted.skip.checked_sub(1) {
             self.wanted.skip = left;
         } else if self.rows.len() < self.wanted.most {
@@ -88,7 +88,7 @@ impl Table {
         ControlFlow::Continue(())
     }
 
-    pub(crate) fn fill<T>(&mut self, items: impl IntoIterator<Item = T>, row: impl Fn(T) -> Vec<Cell>) {
+    pub(crate) fn fill<T>(&mut self, items: impl IntoIterator<Item = T>, row: impl Fn(T) -> Vec<ReportCell>) {
         // A break only says that the table is full.
         let _ = items.into_iter().try_for_each(|item| self.offer(|| row(item)));
     }
@@ -104,11 +104,11 @@ impl Table {
 
     /// A cell as a reader sees it.
     #[must_use]
-    pub fn shown<'c>(&self, cell: &'c Cell) -> Cow<'c, str> {
+    pub fn shown<'c>(&self, cell: &'c ReportCell) -> Cow<'c, str> {
         match cell {
-            Cell::Text(text) => text.into(),
-            Cell::Number(number) => number.to_string().into(),
-            Cell::Time(at) => self.calendar.time(*at).into(),
+            ReportCell::Text(text) => text.into(),
+            ReportCell::Number(number) => number.to_string().into(),
+            ReportCell::Time(at) => self.calendar.time(*at).into(),
         }
     }
 }

@@ -2,10 +2,10 @@
 
 use crate::SignInKeys;
 use crate::calendar::Calendar;
-use crate::query::Query;
-use crate::table::Cell;
+use crate::query::ReportQuery;
+use crate::table::ReportCell;
 use passquorum_domain::config::{PersonalData, RealmConfig};
-use passquorum_domain::ports::history::{CountedUser, Entry, Selection};
+use passquorum_domain::ports::history::{CensusUser, HistoryEntry, HistoryFilter};
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::time::Timestamp;
 use std::collections::{BTreeMap, HashMap};
@@ -13,9 +13,9 @@ use std::sync::OnceLock;
 
 pub(crate) struct UserList<'a> {
     pub(crate) config: &'a RealmConfig,
-    pub(crate) query: &'a Query,
+    pub(crate) query: &'a ReportQuery,
     /// Each user, and whether the query selects them.
-    users: HashMap<KeyedHash, (CountedUser, bool)>,
+    users: HashMap<KeyedHash, (CensusUser, bool)>,
     /// The latest census of each domain. A user whom it did not find has left.
     counted: BTreeMap<ConnectionId, Timestamp>,
     sign_in_keys: SignInKeys<'a>,
@@ -31,8 +31,8 @@ fn is_served(config: &RealmConfig, connection: ConnectionId) -> bool {
 impl<'a> UserList<'a> {
     pub(crate) fn new(
         config: &'a RealmConfig,
-        query: &'a Query,
-        users: Vec<CountedUser>,
+        query: &'a ReportQuery,
+        users: Vec<CensusUser>,
         sign_in_keys: SignInKeys<'a>,
     ) -> Self {
         let mut counted = BTreeMap::new();
@@ -40,7 +40,7 @@ impl<'a> UserList<'a> {
             let latest = counted.entry(user.connection).or_insert(user.seen);
             *latest = user.seen.max(*latest);
         }
-        let selected = |user: CountedUser| {
+        let selected = |user: CensusUser| {
             let is_in = |unit| user.unit.as_ref().is_some_and(|own| own.is_within(unit));
             let is_selected = query.policy.is_none_or(|policy| user.policy == Some(policy))
                 && query.connection.is_none_or(|connection| user.connection == connection)
@@ -74,8 +74,8 @@ impl<'a> UserList<'a> {
     }
 
     /// The selected users who are still in the directory, by name.
-    pub(crate) fn present(&self) -> Vec<&CountedUser> {
-        let is_meant = |user: &&CountedUser| {
+    pub(crate) fn present(&self) -> Vec<&CensusUser> {
+        let is_meant = |user: &&CensusUser| {
             self.counted.get(&user.connection) == Some(&user.seen)
                 && self.query.person.is_none_or(|person| user.subject == person)
         };
@@ -85,9 +85,9 @@ impl<'a> UserList<'a> {
         users
     }
 
-    pub(crate) fn selection(&self, events: &[&'static str]) -> Selection {
+    pub(crate) fn selection(&self, events: &[&'static str]) -> HistoryFilter {
         let bounds = Calendar::of(self.config).bounds(self.query.period);
-        Selection {
+        HistoryFilter {
             from: bounds.start,
             until: bounds.end,
             events: events.to_vec(),
@@ -96,38 +96,38 @@ impl<'a> UserList<'a> {
     }
 
     /// The user whom an entry concerns, if the query selects them. A user without a census has no policy, domain or OU.
-    pub(crate) fn subject_of(&self, entry: &Entry) -> Option<KeyedHash> {
+    pub(crate) fn subject_of(&self, entry: &HistoryEntry) -> Option<KeyedHash> {
         let is_selected =
             |subject: &KeyedHash| self.users.get(subject).is_some_and(|(_, selected)| *selected);
         entry.subject.filter(|subject| !self.query.selects_users() || is_selected(subject))
     }
 
-    pub(crate) fn name(&self, subject: KeyedHash) -> Cell {
+    pub(crate) fn name(&self, subject: KeyedHash) -> ReportCell {
         let name =
             |subject| Some(self.config.general.personal_data.account(&self.users.get(subject)?.0.name));
         let of_staff = || {
             let keys =
                 |user: &KeyedHash| (self.sign_in_keys)(*user).into_iter().zip(std::iter::repeat(*user));
             let users = self.signing_in.get_or_init(|| self.users.keys().flat_map(keys).collect());
-            Some(Cell::Text(format!("{} (staff sign-in)", name(users.get(&subject)?)?)))
+            Some(ReportCell::Text(format!("{} (staff sign-in)", name(users.get(&subject)?)?)))
         };
-        let known = name(&subject).map(Cell::text).or_else(of_staff);
-        known.unwrap_or_else(|| Cell::Text(format!("Unknown user {subject}")))
+        let known = name(&subject).map(ReportCell::text).or_else(of_staff);
+        known.unwrap_or_else(|| ReportCell::Text(format!("Unknown user {subject}")))
     }
 
-    pub(crate) fn policy(&self, subject: KeyedHash) -> Cell {
+    pub(crate) fn policy(&self, subject: KeyedHash) -> ReportCell {
         let policy = self.users.get(&subject).and_then(|(user, _)| self.config.policy(user.policy?));
-        Cell::text(policy.map_or("", |policy| &policy.name))
+        ReportCell::text(policy.map_or("", |policy| &policy.name))
     }
 
-    pub(crate) fn unit(&self, subject: KeyedHash) -> Cell {
+    pub(crate) fn unit(&self, subject: KeyedHash) -> ReportCell {
         let unit = self.users.get(&subject).and_then(|(user, _)| user.unit.as_ref());
-        Cell::text(unit.map_or("", |unit| unit.as_str()))
+        ReportCell::text(unit.map_or("", |unit| unit.as_str()))
     }
 
     /// An entry's note. It is free text with names, so it cannot be masked.
-    pub(crate) fn note(&self, entry: &Entry) -> Cell {
+    pub(crate) fn note(&self, entry: &HistoryEntry) -> ReportCell {
         let is_shown = self.config.general.personal_data == PersonalData::Shown;
-        Cell::text(entry.note.as_deref().filter(|_| is_shown).unwrap_or_default())
+        ReportCell::text(entry.note.as_deref().filter(|_| is_shown).unwrap_or_default())
     }
 }

@@ -1,75 +1,77 @@
 //! Reports about the present, from the census and what users have registered.
 
-use crate::table::{Cell, Table};
+use crate::table::{ReportCell, ReportData};
 use crate::user_list::UserList;
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::ports::history::{CountedUser, Registration};
-use passquorum_domain::state::State;
+use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::ids::PolicyId;
 use std::collections::{BTreeMap, HashSet};
 
-const COLUMNS: [&str; 4] = ["User", "Policy", "Registration", "OU"];
+const USER_COLUMNS: [&str; 4] = ["User", "Policy", "Registration", "OU"];
 
-fn row(roster: &UserList<'_>, user: &CountedUser) -> Vec<Cell> {
+fn row(roster: &UserList<'_>, user: &CensusUser) -> Vec<ReportCell> {
     let registration = match (user.policy, user.registration) {
         (None, _) => "No policy serves the user",
-        (_, Registration::Missing) => "Must register",
-        (_, Registration::Outdated) => "Must update",
-        (_, Registration::Current) => "Registered",
+        (_, CensusRegistration::Missing) => "Must register",
+        (_, CensusRegistration::Outdated) => "Must update",
+        (_, CensusRegistration::Current) => "Registered",
     };
     vec![
         roster.name(user.subject),
         roster.policy(user.subject),
-        Cell::text(registration),
+        ReportCell::text(registration),
         roster.unit(user.subject),
     ]
 }
 
-pub(crate) fn policies(roster: &UserList<'_>, table: &mut Table) {
+pub(crate) fn policies(roster: &UserList<'_>, table: &mut ReportData) {
     table.name_columns(&["Policy", "Users", "Registered", "Must update", "Must register"]);
-    let mut counts: BTreeMap<(PolicyId, Registration), u64> = BTreeMap::new();
+    let mut counts: BTreeMap<(PolicyId, CensusRegistration), u64> = BTreeMap::new();
     for key in roster.present().into_iter().filter_map(|user| Some((user.policy?, user.registration))) {
         *counts.entry(key).or_default() += 1;
     }
     let is_meant = |policy: &&ManagementPolicy| roster.query.policy.is_none_or(|meant| meant == policy.id);
     table.fill(roster.config.policies.iter().filter(is_meant), |policy| {
-        let numbers = [Registration::Current, Registration::Outdated, Registration::Missing]
-            .map(|registration| counts.get(&(policy.id, registration)).copied().unwrap_or_default());
-        let head = [Cell::text(&policy.name), Cell::Number(numbers.iter().sum())];
-        head.into_iter().chain(numbers.map(Cell::Number)).collect()
+        let numbers =
+            [CensusRegistration::Current, CensusRegistration::Outdated, CensusRegistration::Missing]
+                .map(|registration| counts.get(&(policy.id, registration)).copied().unwrap_or_default());
+        let head = [ReportCell::text(&policy.name), ReportCell::Number(numbers.iter().sum())];
+        head.into_iter().chain(numbers.map(ReportCell::Number)).collect()
     });
 }
 
-pub(crate) fn served(roster: &UserList<'_>, table: &mut Table) {
-    table.name_columns(&COLUMNS);
+pub(crate) fn served(roster: &UserList<'_>, table: &mut ReportData) {
+    table.name_columns(&USER_COLUMNS);
     table.fill(roster.present(), |user| row(roster, user));
 }
 
-pub(crate) fn must_register(roster: &UserList<'_>, table: &mut Table) {
-    table.name_columns(&COLUMNS);
-    let must = |user: &&CountedUser| user.policy.is_some() && user.registration != Registration::Current;
+pub(crate) fn must_register(roster: &UserList<'_>, table: &mut ReportData) {
+    table.name_columns(&USER_COLUMNS);
+    let must = |user: &&CensusUser| user.policy.is_some() && user.registration != CensusRegistration::Current;
     table.fill(roster.present().into_iter().filter(must), |user| row(roster, user));
 }
 
-pub(crate) fn expiring(roster: &UserList<'_>, table: &mut Table) {
+pub(crate) fn expiring(roster: &UserList<'_>, table: &mut ReportData) {
     table.name_time_column("Expires");
-    table.name_columns(&COLUMNS);
+    table.name_columns(&USER_COLUMNS);
     let period = table.calendar.bounds(roster.query.period);
     let served = roster.present().into_iter().filter(|user| user.policy.is_some());
     let dated = served.filter_map(|user| Some((user.password_expires?, user)));
     let mut due: Vec<_> = dated.filter(|(expires, _)| period.contains(expires)).collect();
     due.sort_by_key(|(expires, _)| *expires);
-    table
-        .fill(due, |(expires, user)| std::iter::once(Cell::Time(expires)).chain(row(roster, user)).collect());
+    table.fill(due, |(expires, user)| {
+        std::iter::once(ReportCell::Time(expires)).chain(row(roster, user)).collect()
+    });
 }
 
 pub(crate) fn methods(
     roster: &UserList<'_>,
-    state: &State,
+    state: &RealmState,
     with_questions: Option<&HashSet<KeyedHash>>,
-    table: &mut Table,
+    table: &mut ReportData,
 ) {
     table.name_columns(&[
         "User",
@@ -84,7 +86,7 @@ pub(crate) fn methods(
     table.name_columns(&["OU"]);
     table.fill(roster.present(), |user| {
         let credentials = || state.credentials(user.subject);
-        let count = |kind| Cell::Number(credentials().filter(|one| one.kind == kind).count() as u64);
+        let count = |kind| ReportCell::Number(credentials().filter(|one| one.kind == kind).count() as u64);
         let questions = with_questions
             .map_or("Unknown", |users| if users.contains(&user.subject) { "Yes" } else { "No" });
         vec![
@@ -93,9 +95,12 @@ pub(crate) fn methods(
             count(CredentialKind::Passkey),
             count(CredentialKind::App),
             count(CredentialKind::Phone),
-            Cell::Number(credentials().map(|one| one.codes.len() as u64).sum()),
-            Cell::text(questions),
-            credentials().filter_map(|one| one.last_used).max().map_or_else(|| Cell::text(""), Cell::Time),
+            ReportCell::Number(credentials().map(|one| one.codes.len() as u64).sum()),
+            ReportCell::text(questions),
+            credentials()
+                .filter_map(|one| one.last_used)
+                .max()
+                .map_or_else(|| ReportCell::text(""), ReportCell::Time),
             roster.unit(user.subject),
         ]
     });

@@ -1,18 +1,18 @@
 //! A table as an Excel workbook. Each cell has its type, so no text is ever a formula.
 
-use crate::table::{Cell, Table};
+use crate::table::{ReportCell, ReportData};
 use rust_xlsxwriter::{Format, Workbook};
 
 /// The most characters in a cell of Excel.
-const LONGEST: usize = 32_767;
+const MAX_CELL_LEN: usize = 32_767;
 /// Excel's number for the first day of 1970.
-const EPOCH: f64 = 25_569.0;
+const UNIX_EPOCH_SERIAL: f64 = 25_569.0;
 
 #[derive(Debug, thiserror::Error)]
 #[error("the workbook cannot be written: {0}")]
 pub struct XlsxError(#[from] rust_xlsxwriter::XlsxError);
 
-impl Table {
+impl ReportData {
     pub fn to_xlsx(&self) -> Result<Vec<u8>, XlsxError> {
         let bold = Format::new().set_bold();
         let time = Format::new().set_num_format("yyyy-mm-dd hh:mm:ss");
@@ -26,13 +26,13 @@ impl Table {
         for (row, cells) in (1..).zip(&self.rows) {
             for (column, cell) in (0..).zip(cells) {
                 match cell {
-                    Cell::Text(text) => {
-                        sheet.write_string(row, column, text.chars().take(LONGEST).collect::<String>())
+                    ReportCell::Text(text) => {
+                        sheet.write_string(row, column, text.chars().take(MAX_CELL_LEN).collect::<String>())
                     }
-                    Cell::Number(number) => sheet.write_number(row, column, *number as f64),
-                    Cell::Time(at) => {
+                    ReportCell::Number(number) => sheet.write_number(row, column, *number as f64),
+                    ReportCell::Time(at) => {
                         let days = (self.calendar.local(*at).0 / 1000) as f64 / 86_400.0;
-                        sheet.write_number_with_format(row, column, EPOCH + days, &time)
+                        sheet.write_number_with_format(row, column, UNIX_EPOCH_SERIAL + days, &time)
                     }
                 }?;
                 last = (row, column);

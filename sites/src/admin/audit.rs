@@ -5,9 +5,9 @@
 //! about a user leads to the others, even after the user has left the directory.
 
 use super::context::AdminContext;
-use crate::extract::Checked;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render_as};
+use crate::view::{PageLayout, render_as};
 use askama::Template;
 use axum::extract::OriginalUri;
 use axum::response::{IntoResponse, Redirect, Response};
@@ -15,24 +15,26 @@ use http::StatusCode;
 use jiff::civil::Date;
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::LoginName;
-use passquorum_domain::ports::history::Entry;
+use passquorum_domain::ports::history::HistoryEntry;
 use passquorum_domain::state::audit::{AuditRecord, FlatRecord, verify_chain};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use passquorum_domain::webhook::EventGroup;
 use passquorum_sites_engine::audit::audit_text;
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::helpdesk::history::{Joiner, OperatorNames, Sentence, sentence};
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::helpdesk::history::{
+    EventDescription, OperatorNames, RecordDeduplicator, sentence,
+};
 use passquorum_sites_engine::locale::{Message, text};
 use passquorum_sites_engine::users;
 use passquorum_sites_engine::users::UserMatch;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 
-const PART: &str = "/admin/audit";
+const PAGE_PATH: &str = "/admin/audit";
 /// Rows on a page.
 const MAX_ROWS: usize = 200;
-const GROUPS: [(EventGroup, &str); 6] = [
+const EVENT_GROUPS: [(EventGroup, &str); 6] = [
     (EventGroup::Everything, "All events"),
     (EventGroup::Accounts, "Passwords, accounts and profiles"),
     (EventGroup::Lockouts, "Attempts and locks"),
@@ -44,24 +46,24 @@ const GROUPS: [(EventGroup, &str); 6] = [
 #[derive(Template)]
 #[template(path = "admin/audit.html")]
 struct AuditPage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
     wanted: AuditFilter,
     /// The name of the user whose records are shown, if it is known.
     whose: Option<String>,
     /// The first record at which the hash chain is broken.
     broken_at: Option<u64>,
-    rows: Vec<Row>,
+    rows: Vec<AuditRow>,
     /// The URL of the page with earlier records.
     earlier: Option<String>,
     /// A name that the administrator searched for, and why it did not lead to a user.
     nobody: Option<(String, Message)>,
 }
 
-struct Row {
+struct AuditRow {
     seq: u64,
     at: String,
-    sentence: Sentence,
+    sentence: EventDescription,
     actor: String,
     /// The actor, if it was a person.
     by: Option<KeyedHash>,
@@ -70,10 +72,10 @@ struct Row {
     detail: String,
 }
 
-fn row(flat: &FlatRecord<'_>, entry: &Entry, names: &OperatorNames) -> Row {
+fn row(flat: &FlatRecord<'_>, entry: &HistoryEntry, names: &OperatorNames) -> AuditRow {
     let by = OperatorNames::person(&entry.actor);
     let sealed = flat.record.detail.as_ref().map(|_| "(sealed)".to_owned());
-    Row {
+    AuditRow {
         seq: entry.seq,
         at: text::utc(entry.at),
         sentence: sentence(entry, Some(flat), names, None),
@@ -118,21 +120,21 @@ struct AuditFilter {
 }
 
 impl AuditFilter {
-    fn read(query: &str) -> Result<Self, Failure> {
-        let asked = Form::parse(query.as_bytes())?;
+    fn read(query: &str) -> Result<Self, AppError> {
+        let asked = FormData::parse(query.as_bytes())?;
         let given = |field: &str| asked.text(field).filter(|text| !text.is_empty());
         let number = |field: &str, radix: u32| {
             let number = given(field).map(|text| u64::from_str_radix(text, radix)).transpose();
-            number.map_err(|_| Failure::bad_input("This URL does not refer to a user or a record."))
+            number.map_err(|_| AppError::bad_input("This URL does not refer to a user or a record."))
         };
         let date = |field: &str| match given(field).map(day) {
-            Some(None) => Err(Failure::bad_input("Enter the date as YYYY-MM-DD, such as 2026-03-04.")),
+            Some(None) => Err(AppError::bad_input("Enter the date as YYYY-MM-DD, such as 2026-03-04.")),
             date => Ok(date.flatten()),
         };
         let group = match given("group")
             .map(|name| EventGroup::ALL.into_iter().find(|one| one.name() == name))
         {
-            Some(None) => return Err(Failure::bad_input("This URL does not refer to a group of events.")),
+            Some(None) => return Err(AppError::bad_input("This URL does not refer to a group of events.")),
             group => group.flatten().filter(|group| *group != EventGroup::Everything),
         };
         let of = number("of", 16)?;
@@ -155,7 +157,7 @@ impl AuditFilter {
 
     /// The groups to choose from: name, label, and whether it is the chosen one.
     fn groups(&self) -> Vec<(&'static str, &'static str, bool)> {
-        GROUPS.iter().map(|(group, label)| (group.name(), *label, self.group == Some(*group))).collect()
+        EVENT_GROUPS.iter().map(|(group, label)| (group.name(), *label, self.group == Some(*group))).collect()
     }
 
     /// The URL of the page with the records before `seq`.
@@ -167,7 +169,7 @@ impl AuditFilter {
             self.group.map(|group| format!("group={}&", group.name())),
             self.each.then(|| "each=on&".to_owned()),
         ];
-        format!("{PART}?{}before={seq}", filters.into_iter().flatten().collect::<String>())
+        format!("{PAGE_PATH}?{}before={seq}", filters.into_iter().flatten().collect::<String>())
     }
 }
 
@@ -178,7 +180,7 @@ async fn show(
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let state = ports.consensus.local();
-    let mut joiner = Joiner::default();
+    let mut joiner = RecordDeduplicator::default();
     // Records are joined before they are filtered, since a result may be on another page than its beginning.
     let mut found: Vec<FlatRecord<'_>> = state
         .audit()
@@ -194,13 +196,14 @@ async fn show(
     let broken_at =
         verify_chain(spanned.take_while(|one| wanted.before.is_none_or(|last| one.seq <= last))).err();
     found.truncate(MAX_ROWS);
-    let entries: Vec<Entry> = found.iter().map(|flat| audit_text::entry(&*ports.vault, flat)).collect();
+    let entries: Vec<HistoryEntry> =
+        found.iter().map(|flat| audit_text::entry(&*ports.vault, flat)).collect();
     // The details beside them show names whatever the realm's setting is.
     let names = OperatorNames::of(ports, &state, &Vec::from_iter(&entries), PersonalData::Shown).await;
     let person = found.first().zip(wanted.of).and_then(|(flat, of)| person_in(flat.record, of));
     let page = AuditPage {
         page: context.page("Audit")?,
-        part: PART,
+        part: PAGE_PATH,
         whose: person.and_then(|person| names.get(person)).cloned(),
         broken_at,
         rows: found.iter().zip(&entries).map(|(flat, entry)| row(flat, entry, &names)).collect(),
@@ -220,7 +223,10 @@ pub(super) async fn page(
 }
 
 /// Looks up a user by name and redirects to their records.
-pub(super) async fn find(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+pub(super) async fn find(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
     let name = form.text("name").unwrap_or("").trim();
     let ports = &context.app.ports;
     let config = context.config().await?;
@@ -229,16 +235,16 @@ pub(super) async fn find(context: AdminContext, Checked(form): Checked) -> Resul
         Ok(parsed) => match users::find(ports, &config, &parsed).await? {
             UserMatch::One(ways) => {
                 let person = users::subject(ports, ways.user())?;
-                return Ok(Redirect::to(&format!("{PART}?of={person}")).into_response());
+                return Ok(Redirect::to(&format!("{PAGE_PATH}?of={person}")).into_response());
             }
-            UserMatch::Nobody => Message::from(
+            UserMatch::NotFound => Message::from(
                 "No user in any domain has this name. To find a user who has left, open any record about them and follow the link in the User column.",
             ),
-            UserMatch::Several => Message::from(
+            UserMatch::Ambiguous => Message::from(
                 "More than one user has this name. Use DOMAIN\\name or the user principal name.",
             ),
         },
     };
-    let name = name.chars().take(LoginName::MAX).collect();
+    let name = name.chars().take(LoginName::MAX_LEN).collect();
     show(&context, AuditFilter::default(), Some((name, why))).await
 }

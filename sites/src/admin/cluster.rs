@@ -5,60 +5,60 @@ pub mod diagram;
 pub(super) mod node_url;
 
 use super::context::AdminContext;
-use super::form::edit::Notice;
+use super::form::edit::PageNotice;
 use crate::page_error::PageError;
-use crate::view::{Page, render};
+use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::extract::Query;
 use axum::response::Response;
-use diagram::Picture;
+use diagram::ClusterDiagram;
 use passquorum_domain::ports::MemberRole;
 use passquorum_domain::projections::controllers::DomainControllers;
-use passquorum_domain::projections::findings::{BEHIND, Finding, Severity, findings};
-use passquorum_domain::state::State;
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::projections::findings::{Finding, LAG_THRESHOLD, Severity, findings};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
 use serde::Deserialize;
 
-pub(super) const PART: &str = "/admin/nodes";
+pub(super) const PAGE_PATH: &str = "/admin/nodes";
 
 #[derive(Template)]
 #[template(path = "admin/cluster.html")]
 struct ClusterPage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
-    view: View,
+    notice: PageNotice,
+    view: ClusterOverview,
 }
 
 /// The node whose URL was just changed.
 #[derive(Deserialize)]
-pub(super) struct ChangedNode {
+pub(super) struct ChangedNodeQuery {
     changed: Option<NodeId>,
 }
 
 #[derive(Template)]
 #[template(path = "admin/cluster_view.html")]
 struct ClusterFragment {
-    view: View,
+    view: ClusterOverview,
 }
 
-pub(super) struct View {
+pub(super) struct ClusterOverview {
     pub(super) quorum: bool,
     pub(super) leader: String,
     term: u64,
     revision: u64,
     level: FeatureLevel,
     answering: String,
-    picture: Picture,
+    picture: ClusterDiagram,
     /// Each finding with the CSS class and the label of its severity.
     pub(super) findings: Vec<(&'static str, &'static str, Finding)>,
-    pub(super) rows: Vec<Row>,
+    pub(super) rows: Vec<NodeRow>,
     controllers: Vec<DomainControllers>,
 }
 
-pub(super) struct Row {
+pub(super) struct NodeRow {
     id: u64,
     name: String,
     role: &'static str,
@@ -74,26 +74,26 @@ pub(super) struct Row {
 }
 
 /// The label of a member's role, from its present Raft role and its intended role.
-fn role_in_words(state: &State, id: NodeId, now: MemberRole) -> &'static str {
+fn role_in_words(state: &RealmState, id: NodeId, now: MemberRole) -> &'static str {
     let instance = state.instance(id);
     match (now, instance.map(|instance| instance.role)) {
         _ if instance.is_some_and(|instance| instance.is_leaving()) => "Leaving",
         (MemberRole::Voter, _) => "Voter",
-        (MemberRole::Learner, Some(Role::Voter)) => "Learner, to become a voter",
-        (MemberRole::Learner, Some(Role::SiteLearner)) => "Site learner",
-        (MemberRole::Learner, Some(Role::DmzLearner)) => "DMZ learner",
+        (MemberRole::Learner, Some(NodeRole::Voter)) => "Learner, to become a voter",
+        (MemberRole::Learner, Some(NodeRole::SiteLearner)) => "Site learner",
+        (MemberRole::Learner, Some(NodeRole::DmzLearner)) => "DMZ learner",
         (MemberRole::Learner, None) => "Learner",
     }
 }
 
-pub(super) fn present(context: &AdminContext) -> View {
+pub(super) fn present(context: &AdminContext) -> ClusterOverview {
     let consensus = &context.app.ports.consensus;
     let status = &consensus.status();
     let state = &*consensus.local();
     let number = |number: Option<u64>| number.map_or("unknown".to_owned(), |number| number.to_string());
     let named =
         |id| state.instance(id).map_or(format!("node {id}"), |node| format!("{} (node {id})", node.name));
-    let rows = status.members.iter().map(|member| Row {
+    let rows = status.members.iter().map(|member| NodeRow {
         id: member.id.0,
         role: role_in_words(state, member.id, member.role),
         name: member.name.clone(),
@@ -102,7 +102,7 @@ pub(super) fn present(context: &AdminContext) -> View {
         applied: number(member.applied),
         lag: number(member.lag),
         engine: member.engine.map_or_else(|| "unknown".to_owned(), |engine| engine.to_string()),
-        behind: member.lag.is_some_and(|lag| lag >= BEHIND),
+        behind: member.lag.is_some_and(|lag| lag >= LAG_THRESHOLD),
         answers: match member.answers {
             Some(true) => "Yes",
             Some(false) => "No",
@@ -120,14 +120,14 @@ pub(super) fn present(context: &AdminContext) -> View {
     let mut found = findings(status);
     found.extend(controllers.iter().flat_map(DomainControllers::findings));
     found.sort_by_key(|finding| finding.severity);
-    View {
+    ClusterOverview {
         quorum: status.quorum,
         leader: status.leader.map_or("none known".to_owned(), named),
         term: status.term,
         revision: status.revision,
         level: status.level,
         answering: named(status.node),
-        picture: Picture::of(status, role_of),
+        picture: ClusterDiagram::of(status, role_of),
         findings: found.into_iter().map(in_words).collect(),
         rows: rows.collect(),
         controllers,
@@ -145,12 +145,12 @@ fn in_words(finding: Finding) -> (&'static str, &'static str, Finding) {
 
 pub(super) async fn page(
     context: AdminContext,
-    Query(query): Query<ChangedNode>,
+    Query(query): Query<ChangedNodeQuery>,
 ) -> Result<Response, PageError> {
-    let notice = query
-        .changed
-        .map_or(Notice::None, |node| Notice::Good(format!("The URL of node {node} has been changed.")));
-    render(&ClusterPage { page: context.page("Cluster")?, part: PART, notice, view: present(&context) })
+    let notice = query.changed.map_or(PageNotice::None, |node| {
+        PageNotice::Success(format!("The URL of node {node} has been changed."))
+    });
+    render(&ClusterPage { page: context.page("Cluster")?, part: PAGE_PATH, notice, view: present(&context) })
 }
 
 /// The part of the page that changes, for the script that refreshes it.

@@ -6,18 +6,18 @@ mod chart;
 use super::cluster;
 use super::context::AdminContext;
 use crate::page_error::PageError;
-use crate::view::{Page, render};
-use advice::Advice;
+use crate::view::{PageLayout, render};
+use advice::DashboardAdvice;
 use askama::Template;
 use axum::response::Response;
-use chart::{Chart, Share};
+use chart::{ColumnChart, UserShare};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::projections::findings::Finding;
 use passquorum_domain::state::daily_task::UserStatistics;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_reports::{Calendar, Day, DayCount, Period};
+use passquorum_reports::{Calendar, DateRange, Day, DayCount};
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::methods::credentials;
@@ -25,45 +25,45 @@ use passquorum_sites_engine::staff::permission::Permission;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-const DAYS: u16 = 30;
+const CHART_DAYS: u16 = 30;
 /// How long the page waits for the history. Operators need the rest of it most when something is broken.
 const HISTORY_TIMEOUT: Duration = Duration::from_secs(3);
 
 #[derive(Template)]
 #[template(path = "admin/dashboard.html")]
 struct DashboardPage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
     /// The served users and the allowance, if there are more users than it covers.
     beyond: Option<(u64, u64)>,
-    advice: Vec<Advice>,
+    advice: Vec<DashboardAdvice>,
     notices: Vec<Finding>,
-    view: cluster::View,
+    view: cluster::ClusterOverview,
     /// None for an administrator who may see only some policies.
-    numbers: Option<Numbers>,
+    numbers: Option<DashboardStats>,
 }
 
-struct Numbers {
-    users: Option<Users>,
-    activity: Result<Activity, HistoryError>,
+struct DashboardStats {
+    users: Option<UserStats>,
+    activity: Result<UsageStats, HistoryError>,
 }
 
-struct Users {
+struct UserStats {
     counted_at: String,
     served: u64,
-    registered: Share,
-    methods: Vec<Share>,
+    registered: UserShare,
+    methods: Vec<UserShare>,
     allowance: Option<u64>,
-    trend: Option<Chart>,
+    trend: Option<ColumnChart>,
 }
 
-struct Activity {
+struct UsageStats {
     days: BTreeMap<Day, DayCount>,
-    charts: [Chart; 4],
+    charts: [ColumnChart; 4],
     last_backup: Option<Timestamp>,
 }
 
-impl Activity {
+impl UsageStats {
     fn passwords(&self) -> u64 {
         self.days.values().map(|day| day.passwords).sum()
     }
@@ -76,7 +76,9 @@ pub(super) async fn page(context: AdminContext) -> Result<Response, PageError> {
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let mut numbers = None;
     let mut advice = Vec::new();
-    if [Permission::SeeSettings, Permission::SeeAudit].into_iter().any(|one| context.rights.permit(one, None))
+    if [Permission::ViewSettings, Permission::ViewAudit]
+        .into_iter()
+        .any(|one| context.rights.permit(one, None))
     {
         let late = || HistoryError("the history did not respond in time".to_owned());
         let activity = tokio::time::timeout(HISTORY_TIMEOUT, activity(&context, config))
@@ -85,7 +87,10 @@ pub(super) async fn page(context: AdminContext) -> Result<Response, PageError> {
         let last_backup = activity.as_ref().ok().map(|activity| activity.last_backup);
         advice = advice::of(&state, config, ports.now(), last_backup);
         advice.retain(|advice| page.opens(advice.link));
-        numbers = Some(Numbers { users: state.statistics().map(|counted| users(config, counted)), activity });
+        numbers = Some(DashboardStats {
+            users: state.statistics().map(|counted| users(config, counted)),
+            activity,
+        });
     }
     let served = state.statistics().map(UserStatistics::served);
     let beyond =
@@ -102,13 +107,13 @@ pub(super) async fn page(context: AdminContext) -> Result<Response, PageError> {
     })
 }
 
-async fn activity(context: &AdminContext, config: &RealmConfig) -> Result<Activity, HistoryError> {
+async fn activity(context: &AdminContext, config: &RealmConfig) -> Result<UsageStats, HistoryError> {
     let history = &*context.app.ports.history;
     let calendar = Calendar::of(config);
-    let period = Period::ending(calendar.day(context.app.ports.now()), DAYS);
+    let period = DateRange::ending(calendar.day(context.app.ports.now()), CHART_DAYS);
     let days = passquorum_reports::by_day(history, calendar, period).await?;
     let chart = |title, number: fn(&DayCount) -> u64| {
-        Chart::new(title, days.iter().map(|(day, count)| (*day, number(count))).collect(), None)
+        ColumnChart::new(title, days.iter().map(|(day, count)| (*day, number(count))).collect(), None)
     };
     let charts = [
         chart("Resets and changes", |count| count.passwords),
@@ -116,37 +121,36 @@ async fn activity(context: &AdminContext, config: &RealmConfig) -> Result<Activi
         chart("Failed attempts", |count| count.failures),
         chart("Failed emails", |count| count.failed_mails),
     ];
-    Ok(Activity {
+    Ok(UsageStats {
         days,
         charts,
         last_backup: passquorum_reports::last_backup(history, calendar, period).await?,
     })
 }
 
-fn users(config: &RealmConfig, counted: &UserStatistics) -> Users {
+fn users(config: &RealmConfig, counted: &UserStatistics) -> UserStats {
     let calendar = Calendar::of(config);
     let served = counted.served();
     let uses_questions = config.policies.iter().any(|policy| policy.uses_questions());
     let questions = counted
         .with_questions
         .filter(|_| uses_questions)
-        .map(|users| Share::new("Security questions", users, served));
-    let credentials = counted
-        .with_credentials
-        .iter()
-        .map(|(kind, users)| Share::new(Texts::english().text(credentials::title(*kind).0), *users, served));
+        .map(|users| UserShare::new("Security questions", users, served));
+    let credentials = counted.with_credentials.iter().map(|(kind, users)| {
+        UserShare::new(Texts::english().text(credentials::title(*kind).0), *users, served)
+    });
     let allowance = config.general.reports.allowance;
     let trend: Vec<_> = counted.trend.iter().map(|(at, served)| (calendar.day(*at), *served)).collect();
-    Users {
+    UserStats {
         counted_at: format!("{} {calendar}", calendar.time(counted.counted_at)),
         served,
-        registered: Share::new(
+        registered: UserShare::new(
             "Registered",
             counted.policies.iter().map(|policy| policy.ready()).sum(),
             served,
         ),
         methods: questions.into_iter().chain(credentials).collect(),
         allowance,
-        trend: (trend.len() > 1).then(|| Chart::new("Managed users", trend, allowance)),
+        trend: (trend.len() > 1).then(|| ColumnChart::new("Managed users", trend, allowance)),
     }
 }

@@ -3,33 +3,33 @@
 //! Invariants: everything works with buttons alone; the page's script only presses them. Nothing is stored before
 //! *Save*, which is an edit like any other. The list does not change while a field cannot be parsed.
 
-pub mod catalogue;
+pub mod activity_inputs;
 pub mod draft;
 mod dry_run;
 pub mod hooks;
 mod methods;
 mod preview;
-mod settings;
-mod shared;
+mod question_settings;
+mod shared_activities;
 
 use super::context::AdminContext;
 use super::form::confirm;
-use super::form::edit::{Edit, Editor, Notice, Verdict, compare, saved};
-use super::form::fields::{Fields, refill};
-use super::form::inputs::{Input, Section, element_id, mark};
-use super::form::translations::Languages;
+use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, compare, saved};
+use super::form::fields::{FormReader, refill};
+use super::form::inputs::{EditInput, FormSection, element_id, mark};
+use super::form::translations::TranslationLanguages;
 use super::policy::workflows::kind_label;
-use super::policy::{PART, parse};
+use super::policy::{PAGE_PATH, parse};
 use crate::admin::form::review::ChangeReview;
-use crate::extract::Checked;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render_as};
+use crate::view::{PageLayout, render_as};
 use askama::Template;
 use axum::extract::{OriginalUri, Path};
 use axum::response::Response;
-use draft::{ButtonEffect, Draft, Press};
+use draft::{ButtonEffect, DesignerAction, WorkflowDraft};
 use http::StatusCode;
-use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowKind};
@@ -37,19 +37,19 @@ use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{Revision, WorkflowId};
 use passquorum_domain::types::translations::Translations;
-use passquorum_sites_engine::activity::{self, Kind};
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::activity::{self, ActivityDescriptor};
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::{Message, text};
-use shared::{Elsewhere, SharedActivity};
+use shared_activities::{SharedActivity, SharedActivityIndex};
 use std::sync::Arc;
 use uuid::Uuid;
 
 #[derive(Template)]
 #[template(path = "admin/designer.html")]
 struct DesignerPage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
+    notice: PageNotice,
     /// Problems with the ids of their inputs, where there is one.
     problems: Vec<(String, String)>,
     stale: Option<ChangeReview>,
@@ -61,14 +61,14 @@ struct DesignerPage {
     /// The URL at which users start the workflow, if it is a custom one.
     address: Option<String>,
     /// The settings of the workflow as a whole.
-    section: Section,
+    section: FormSection,
     /// Whether the draft differs from the saved workflow.
     is_unsaved: bool,
-    tester: Vec<Input>,
-    offers: Vec<(&'static str, Vec<Kind>)>,
+    tester: Vec<EditInput>,
+    offers: Vec<(&'static str, Vec<ActivityDescriptor>)>,
     /// Custom activities of other workflows.
     copies: Vec<SharedActivity>,
-    items: Vec<Item>,
+    items: Vec<ActivityRow>,
     /// The problems that would prevent saving the draft, shown before the administrator tries.
     missing: Vec<String>,
     /// Whether the administrator may edit the workflow.
@@ -76,41 +76,41 @@ struct DesignerPage {
 }
 
 /// One activity of the workflow.
-struct Item {
+struct ActivityRow {
     place: usize,
     number: usize,
     id: String,
-    kind: Kind,
+    kind: ActivityDescriptor,
     /// For a custom activity, its digest before the edit.
     was: Option<Uuid>,
-    inputs: Vec<Input>,
+    inputs: Vec<EditInput>,
     problem: Option<String>,
     /// Whether the last button press affected this activity.
     touched: bool,
     is_last: bool,
 }
 
-impl Item {
+impl ActivityRow {
     fn is_open(&self) -> bool {
         self.touched || self.inputs.iter().any(|input| input.problem.is_some())
     }
 }
 
-const GONE: &str = "Nothing was added, because this activity was changed or removed in the meantime. The list now shows the current activities.";
+const ACTIVITY_CHANGED_MESSAGE: &str = "Nothing was added, because this activity was changed or removed in the meantime. The list now shows the current activities.";
 
 /// The policy and the workflow that a page is about.
-struct Subject {
+struct DesignerContext {
     config: Arc<RealmConfig>,
     policy: ManagementPolicy,
     workflow: Workflow,
-    languages: Languages,
+    languages: TranslationLanguages,
 }
 
-impl Subject {
+impl DesignerContext {
     /// Finds the workflow with this id, or starts an empty custom workflow with it.
-    async fn of(context: &AdminContext, policy: &str, id: WorkflowId) -> Result<Self, Failure> {
+    async fn of(context: &AdminContext, policy: &str, id: WorkflowId) -> Result<Self, AppError> {
         let config = context.config().await?;
-        let policy = config.policy(parse(policy)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?.clone();
+        let policy = config.policy(parse(policy)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?.clone();
         let present = policy.workflows.iter().find(|workflow| workflow.id == id).cloned();
         let workflow = present.unwrap_or_else(|| Workflow {
             id,
@@ -124,11 +124,11 @@ impl Subject {
             notices: None,
             activities: Vec::new(),
         });
-        Ok(Self { languages: Languages::of(&context.app), config, policy, workflow })
+        Ok(Self { languages: TranslationLanguages::of(&context.app), config, policy, workflow })
     }
 
     fn list(&self) -> String {
-        format!("{PART}/{}/workflows", self.policy.id)
+        format!("{PAGE_PATH}/{}/workflows", self.policy.id)
     }
 
     fn path(&self) -> String {
@@ -152,25 +152,25 @@ impl Subject {
 
 /// How the page is shown.
 #[derive(Default)]
-struct Shown<'a> {
+struct DesignerPageState<'a> {
     status: StatusCode,
     revision: Revision,
-    notice: Notice,
-    problems: &'a [Problem],
+    notice: PageNotice,
+    problems: &'a [ConfigProblem],
     stale: Option<ChangeReview>,
     /// The posted fields, if the page must show them exactly as typed.
-    typed: Option<&'a Fields>,
+    typed: Option<&'a FormReader>,
     touched: Option<usize>,
 }
 
 fn page(
     context: &AdminContext,
-    subject: &Subject,
-    draft: &Draft,
-    shown: Shown<'_>,
+    subject: &DesignerContext,
+    draft: &WorkflowDraft,
+    shown: DesignerPageState<'_>,
 ) -> Result<Response, PageError> {
-    let elsewhere = Elsewhere::of(subject, &context.rights);
-    let Draft { workflow: draft, origins } = draft;
+    let elsewhere = SharedActivityIndex::of(subject, &context.rights);
+    let WorkflowDraft { workflow: draft, origins } = draft;
     let mut sections = editor(&subject.policy, draft, &subject.config, &subject.languages).sections;
     // The first section is about the workflow as a whole.
     for (place, (section, origin)) in sections.iter_mut().skip(1).zip(origins).enumerate() {
@@ -178,7 +178,7 @@ fn page(
             section.inputs.insert(0, input);
         }
     }
-    sections.push(Section::new("", "", dry_run::inputs(&subject.languages)));
+    sections.push(FormSection::new("", "", dry_run::inputs(&subject.languages)));
     if let Some(fields) = shown.typed {
         refill(&mut sections, fields);
     }
@@ -188,10 +188,10 @@ fn page(
     let about = sections.next().unwrap_or_default();
     let tester = sections.next_back().unwrap_or_default();
     let last = draft.activities.len();
-    let item = |(place, (activity, inputs)): (usize, (&Activity, Vec<Input>))| {
+    let item = |(place, (activity, inputs)): (usize, (&Activity, Vec<EditInput>))| {
         let field = draft::prefix(place);
         let problem = shown.problems.iter().find(|problem| problem.field == field);
-        Item {
+        ActivityRow {
             place,
             number: place + 1,
             id: element_id(&field),
@@ -215,7 +215,7 @@ fn page(
     let template = DesignerPage {
         may_edit: page.sends(subject.path()),
         page,
-        part: PART,
+        part: PAGE_PATH,
         notice: shown.notice,
         problems,
         stale: shown.stale,
@@ -225,7 +225,7 @@ fn page(
         path: subject.path(),
         kind: kind_label(draft.kind),
         address: (draft.kind == WorkflowKind::Custom).then(|| format!("/self-service/start/{}", draft.id)),
-        section: Section::new("", "", about)
+        section: FormSection::new("", "", about)
             .with_rare(|input| !["name", "description", "enabled"].contains(&input.name.as_str())),
         is_unsaved: *draft != subject.workflow,
         tester,
@@ -238,7 +238,7 @@ fn page(
 }
 
 /// The activities that can be added, grouped by purpose.
-fn offers() -> Vec<(&'static str, Vec<Kind>)> {
+fn offers() -> Vec<(&'static str, Vec<ActivityDescriptor>)> {
     let which = |title, is_it: fn(&Activity) -> bool| {
         (title, activity::kinds().iter().filter(|activity| is_it(activity)).map(activity::kind).collect())
     };
@@ -249,14 +249,14 @@ fn offers() -> Vec<(&'static str, Vec<Kind>)> {
     ]
 }
 
-fn summary(sections: &[Section], draft: &Workflow, problems: &[Problem]) -> Vec<(String, String)> {
+fn summary(sections: &[FormSection], draft: &Workflow, problems: &[ConfigProblem]) -> Vec<(String, String)> {
     let input =
         |name: &str| sections.iter().flat_map(|section| &section.inputs).find(|input| input.name == name);
     let named = |name: &str| {
         let place: usize = name.strip_prefix("a.")?.split('.').next()?.parse().ok()?;
         draft.activities.get(place).map(|activity| (place, activity::label(activity)))
     };
-    let entry = |problem: &Problem| {
+    let entry = |problem: &ConfigProblem| {
         let label = input(&problem.field).map(|input| format!("{}: ", input.label)).unwrap_or_default();
         let (id, of) = match named(&problem.field) {
             // If the problem concerns a whole activity, its message already names the activity.
@@ -278,20 +278,20 @@ pub(super) async fn new(
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
     let id = WorkflowId(fresh_uuid(&*context.app.ports.entropy));
-    let subject = Subject::of(&context, &policy, id).await?;
+    let subject = DesignerContext::of(&context, &policy, id).await?;
     let from = uri.query().and_then(|query| query.strip_prefix("from="));
     let draft = match from {
         None => subject.workflow.clone(),
         Some(from) => {
             let original = subject.policy.workflows.iter().find(|workflow| workflow.id.to_string() == from);
-            let original = original.ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+            let original = original.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
             let name = format!("Copy of {}", original.name).chars().take(100).collect();
             let names = Translations::default();
             Workflow { id, kind: WorkflowKind::Custom, name, names, ..original.clone() }
         }
     };
-    let shown = Shown { revision: subject.config.revision, ..Shown::default() };
-    page(&context, &subject, &Draft::unsaved(draft), shown)
+    let shown = DesignerPageState { revision: subject.config.revision, ..DesignerPageState::default() };
+    page(&context, &subject, &WorkflowDraft::unsaved(draft), shown)
 }
 
 /// The settings of a workflow as a form, for the search.
@@ -299,57 +299,58 @@ pub(super) fn editor(
     policy: &ManagementPolicy,
     workflow: &Workflow,
     config: &RealmConfig,
-    languages: &Languages,
-) -> Editor {
+    languages: &TranslationLanguages,
+) -> EditForm {
     let activities = workflow.activities.iter().enumerate().map(|(place, activity)| {
         let at = draft::prefix(place);
-        let mut inputs = catalogue::inputs(&at, activity, &policy.qa, config, languages);
+        let mut inputs = activity_inputs::inputs(&at, activity, &policy.qa, config, languages);
         inputs.extend(hooks::inputs(&at, activity));
-        Section::new(activity::label(activity), "", inputs)
+        FormSection::new(activity::label(activity), "", inputs)
     });
-    let about = Section::new("What users see first", "", draft::about(workflow, languages));
-    Editor {
+    let about = FormSection::new("What users see first", "", draft::about(workflow, languages));
+    EditForm {
         title: format!("Workflow {} of the policy {}", workflow.name, policy.name),
-        part: PART,
-        action: format!("{PART}/{}/workflows/{}", policy.id, workflow.id),
+        part: PAGE_PATH,
+        action: format!("{PAGE_PATH}/{}/workflows/{}", policy.id, workflow.id),
         sections: std::iter::once(about).chain(activities).collect(),
         related: Vec::new(),
         buttons: Vec::new(),
     }
 }
 
-fn workflow_id(id: &str) -> Result<WorkflowId, Failure> {
-    id.parse().map_err(|_| Failure::new(ErrorCode::NotFound))
+fn workflow_id(id: &str) -> Result<WorkflowId, AppError> {
+    id.parse().map_err(|_| AppError::new(ErrorCode::NotFound))
 }
 
 pub(super) async fn show(
     context: AdminContext,
     Path((policy, id)): Path<(String, String)>,
 ) -> Result<Response, PageError> {
-    let subject = Subject::of(&context, &policy, workflow_id(&id)?).await?;
+    let subject = DesignerContext::of(&context, &policy, workflow_id(&id)?).await?;
     if subject.policy.workflows.iter().all(|workflow| workflow.id != subject.workflow.id) {
-        return Err(Failure::new(ErrorCode::NotFound).into());
+        return Err(AppError::new(ErrorCode::NotFound).into());
     }
-    let notice = Notice::after(context.saved);
-    let shown = Shown { revision: subject.config.revision, notice, ..Shown::default() };
-    page(&context, &subject, &Draft::of(subject.workflow.clone()), shown)
+    let notice = PageNotice::after(context.saved);
+    let shown =
+        DesignerPageState { revision: subject.config.revision, notice, ..DesignerPageState::default() };
+    page(&context, &subject, &WorkflowDraft::of(subject.workflow.clone()), shown)
 }
 
 /// Handles a button press in the designer.
 pub(super) async fn press(
     context: AdminContext,
     Path((policy, id)): Path<(String, String)>,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let subject = Subject::of(&context, &policy, workflow_id(&id)?).await?;
-    let press = Press::parse(form.text("do").unwrap_or(""))
-        .ok_or_else(|| Failure::bad_input("The form did not specify an action."))?;
-    let mut fields = Fields::new(form);
+    let subject = DesignerContext::of(&context, &policy, workflow_id(&id)?).await?;
+    let press = DesignerAction::parse(form.text("do").unwrap_or(""))
+        .ok_or_else(|| AppError::bad_input("The form did not specify an action."))?;
+    let mut fields = FormReader::new(form);
     let mut draft = draft::read(&mut fields, &subject.workflow);
     let (after, place) = subject.with(&draft.workflow);
-    let mut edit = Edit::new(&mut fields, ConfigChange::PutPolicy(Box::new(after)))?.merging();
+    let mut edit = SubmittedEdit::new(&mut fields, ConfigChange::PutPolicy(Box::new(after)))?.merging();
     let revision = edit.base;
-    if !edit.problems.is_empty() && press != Press::Save {
+    if !edit.problems.is_empty() && press != DesignerAction::Save {
         let status = StatusCode::UNPROCESSABLE_ENTITY;
         let problems = edit.problems.as_slice();
         let typed = Some(&fields);
@@ -357,37 +358,52 @@ pub(super) async fn press(
             &context,
             &subject,
             &draft,
-            Shown { status, revision, problems, typed, ..Shown::default() },
+            DesignerPageState { status, revision, problems, typed, ..DesignerPageState::default() },
         );
     }
     match press {
-        Press::Preview(number) => preview::page(&context, &subject, &draft.workflow, &fields, number),
-        Press::Rehearse => rehearse(&context, &subject, &draft, place, edit, fields).await,
-        Press::Save => {
+        DesignerAction::Preview(number) => {
+            preview::page(&context, &subject, &draft.workflow, &fields, number)
+        }
+        DesignerAction::DryRun => rehearse(&context, &subject, &draft, place, edit, fields).await,
+        DesignerAction::Save => {
             edit.problems.extend(draft::problems(&draft.workflow));
             save(&context, &subject, &draft, place, edit, fields).await
         }
-        Press::Copy(digest, place) => {
-            let copied = Elsewhere::of(&subject, &context.rights).copy_of(digest);
+        DesignerAction::Copy(digest, place) => {
+            let copied = SharedActivityIndex::of(&subject, &context.rights).copy_of(digest);
             let done = copied.map(|activity| draft.add(activity, place));
             let (touched, notice) = match done {
-                Some(ButtonEffect { at, told }) => (at, Notice::Good(told)),
-                None => (None, Notice::Bad(GONE.to_owned())),
+                Some(ButtonEffect { at, told }) => (at, PageNotice::Success(told)),
+                None => (None, PageNotice::Error(ACTIVITY_CHANGED_MESSAGE.to_owned())),
             };
-            page(&context, &subject, &draft, Shown { revision, notice, touched, ..Shown::default() })
+            page(
+                &context,
+                &subject,
+                &draft,
+                DesignerPageState { revision, notice, touched, ..DesignerPageState::default() },
+            )
         }
-        Press::Show | Press::Add(..) | Press::Move { .. } | Press::Remove(_) => {
+        DesignerAction::Show
+        | DesignerAction::Add(..)
+        | DesignerAction::Move { .. }
+        | DesignerAction::Remove(_) => {
             let (touched, notice) = match draft::carry_out(&mut draft, press) {
-                Some(ButtonEffect { at, told }) => (at, Notice::Good(told)),
-                None => (None, Notice::None),
+                Some(ButtonEffect { at, told }) => (at, PageNotice::Success(told)),
+                None => (None, PageNotice::None),
             };
-            page(&context, &subject, &draft, Shown { revision, notice, touched, ..Shown::default() })
+            page(
+                &context,
+                &subject,
+                &draft,
+                DesignerPageState { revision, notice, touched, ..DesignerPageState::default() },
+            )
         }
     }
 }
 
 /// The draft's fields, for another page to carry and send back to the designer.
-fn carried(fields: &Fields) -> Vec<(String, String)> {
+fn carried(fields: &FormReader) -> Vec<(String, String)> {
     let mut sent = fields.sent();
     sent.retain(|(name, _)| name != "do");
     sent
@@ -396,18 +412,18 @@ fn carried(fields: &Fields) -> Vec<(String, String)> {
 /// Starts a dry run of the draft, if it is valid.
 async fn rehearse(
     context: &AdminContext,
-    subject: &Subject,
-    draft: &Draft,
+    subject: &DesignerContext,
+    draft: &WorkflowDraft,
     place: usize,
-    edit: Edit,
-    fields: Fields,
+    edit: SubmittedEdit,
+    fields: FormReader,
 ) -> Result<Response, PageError> {
     let with_draft = subject.config.with(edit.change);
     let mut problems = draft::problems(&draft.workflow);
-    let tester = LoginName::parse(&fields.text(dry_run::TESTER));
+    let tester = LoginName::parse(&fields.text(dry_run::TEST_USER_FIELD));
     if tester.is_err() {
         let message = Message::from(text::NAME_INVALID).to_string();
-        problems.push(Problem { field: dry_run::TESTER.to_owned(), message });
+        problems.push(ConfigProblem { field: dry_run::TEST_USER_FIELD.to_owned(), message });
     }
     match (with_draft, tester) {
         (Ok(config), Ok(name)) if problems.is_empty() => {
@@ -416,12 +432,12 @@ async fn rehearse(
         }
         (with_draft, _) => {
             problems.extend(draft::located(with_draft.err().unwrap_or_default(), place));
-            let shown = Shown {
+            let shown = DesignerPageState {
                 status: StatusCode::UNPROCESSABLE_ENTITY,
                 revision: edit.base,
                 problems: &problems,
                 typed: Some(&fields),
-                ..Shown::default()
+                ..DesignerPageState::default()
             };
             page(context, subject, draft, shown)
         }
@@ -430,45 +446,50 @@ async fn rehearse(
 
 async fn save(
     context: &AdminContext,
-    subject: &Subject,
-    draft: &Draft,
+    subject: &DesignerContext,
+    draft: &WorkflowDraft,
     place: usize,
-    mut edit: Edit,
-    fields: Fields,
+    mut edit: SubmittedEdit,
+    fields: FormReader,
 ) -> Result<Response, PageError> {
     let note = format!("Workflow {} of {}", draft.workflow.name, subject.policy.name);
-    let spread = Elsewhere::of(subject, &context.rights).spread(draft, &mut edit);
+    let spread = SharedActivityIndex::of(subject, &context.rights).spread(draft, &mut edit);
     match context.propose(&edit, &note).await? {
-        Verdict::Saved(revision) => Ok(saved(&subject.path(), revision)),
-        Verdict::Back => page(context, subject, draft, Shown { revision: edit.base, ..Shown::default() }),
-        Verdict::Unconfirmed(mut outlook) => {
+        EditOutcome::Saved(revision) => Ok(saved(&subject.path(), revision)),
+        EditOutcome::Back => page(
+            context,
+            subject,
+            draft,
+            DesignerPageState { revision: edit.base, ..DesignerPageState::default() },
+        ),
+        EditOutcome::Unconfirmed(mut outlook) => {
             outlook.warnings.extend(spread.warnings);
-            confirm::page(context, PART, &subject.path(), &note, edit.base, outlook, fields.sent())
+            confirm::page(context, PAGE_PATH, &subject.path(), &note, edit.base, outlook, fields.sent())
         }
-        Verdict::Invalid(mut problems) => {
+        EditOutcome::Invalid(mut problems) => {
             problems.retain(|problem| !spread.repeats(problem));
             let problems = draft::located(problems, place);
-            let shown = Shown {
+            let shown = DesignerPageState {
                 status: StatusCode::UNPROCESSABLE_ENTITY,
                 revision: edit.base,
                 problems: &problems,
                 typed: Some(&fields),
-                ..Shown::default()
+                ..DesignerPageState::default()
             };
             page(context, subject, draft, shown)
         }
-        Verdict::Stale(present) => {
+        EditOutcome::Stale(present) => {
             let (here, _) = subject.with(&draft.workflow);
             let (differences, mut problems) = compare(&present, ConfigChange::PutPolicy(Box::new(here)));
             problems.extend(edit.problems);
             let problems = draft::located(problems, place);
-            let shown = Shown {
+            let shown = DesignerPageState {
                 status: StatusCode::CONFLICT,
                 revision: present.revision,
                 problems: &problems,
                 stale: Some(differences),
                 typed: Some(&fields),
-                ..Shown::default()
+                ..DesignerPageState::default()
             };
             page(context, subject, draft, shown)
         }

@@ -6,43 +6,43 @@ mod provider;
 mod radius;
 mod sites;
 mod staff;
-pub(super) mod trial;
+pub(super) mod test_page;
 
 use super::context::AdminContext;
-use super::form::edit::{Edit, Editor, Notice, Verdict, saved};
-use super::form::fields::Fields;
-use super::form::inputs::{Control, Input, Section};
-use super::form::{confirm, described, lookup};
-use crate::extract::Checked;
+use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, saved};
+use super::form::fields::FormReader;
+use super::form::inputs::{EditInput, FormSection, InputControl};
+use super::form::{confirm, lookup, setting_inputs};
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render};
+use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::extract::{OriginalUri, Path};
 use axum::response::Response;
 use passquorum_domain::config::factors::{FactorSettings, ProviderTemplate};
-use passquorum_domain::config::{ConfigChange, GeneralSettings, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, GeneralSettings, RealmConfig};
 use passquorum_domain::projections::{self, findings::Finding};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_sites_engine::configuration::service_secrets::{self, ClearSecret, SecretEdit};
+use passquorum_sites_engine::configuration::service_secrets::{self, PlaintextSecret, SecretEdit};
 use passquorum_sites_engine::configuration::settings::Setting;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
-pub(super) const PART: &str = "/admin/factors";
+pub(super) const PAGE_PATH: &str = "/admin/factors";
 
 /// The form for one part of the settings.
-trait PartForm: Send + Sync {
-    fn editor(&self, config: &RealmConfig) -> Editor;
+trait FactorSettingsForm: Send + Sync {
+    fn editor(&self, config: &RealmConfig) -> EditForm;
 
     /// Writes what was entered into `next`, which starts as the present settings.
-    fn read(&self, reading: &mut Reading, config: &RealmConfig, next: &mut FactorSettings);
+    fn read(&self, reading: &mut FactorFormReader, config: &RealmConfig, next: &mut FactorSettings);
 }
 
 /// A form while it is read.
-struct Reading {
-    fields: Fields,
+struct FactorFormReader {
+    fields: FormReader,
     level: FeatureLevel,
     /// The secrets that were typed or removed, by their paths below the settings.
     entered: BTreeMap<String, SecretEdit>,
@@ -50,25 +50,25 @@ struct Reading {
     places: Vec<(String, String)>,
 }
 
-impl Reading {
+impl FactorFormReader {
     /// Reads the secret of the server, provider or issuer at `path`, whose inputs begin with `at`.
     fn secret(&mut self, path: String, at: &str, setting: &Setting) {
         let input = format!("{at}.{}", setting.field);
         let field = format!("{path}.{}", setting.field);
         let typed = self.fields.raw(&input);
         if !typed.is_empty() {
-            match ClearSecret::parse(typed.to_owned()) {
-                Ok(clear) => drop(self.entered.insert(field, SecretEdit::Clear(clear))),
+            match PlaintextSecret::parse(typed.to_owned()) {
+                Ok(clear) => drop(self.entered.insert(field, SecretEdit::Set(clear))),
                 Err(error) => self.fields.refuse(&input, &error.to_string()),
             }
-        } else if self.fields.is_checked(&format!("{at}.{WITHOUT_SECRET}")) {
-            self.entered.insert(field, SecretEdit::Removed);
+        } else if self.fields.is_checked(&format!("{at}.{REMOVE_SECRET_FIELD}")) {
+            self.entered.insert(field, SecretEdit::Remove);
         }
         self.places.push((path, at.to_owned()));
     }
 
     /// Maps a problem of the configuration to one of these inputs.
-    fn located(&self, problem: Problem, inputs: &[String]) -> Problem {
+    fn located(&self, problem: ConfigProblem, inputs: &[String]) -> ConfigProblem {
         let Some(path) = problem.field.strip_prefix("general.factors.") else { return problem };
         let moved =
             self.places.iter().find_map(|(from, at)| Some(format!("{at}{}", path.strip_prefix(from)?)));
@@ -78,38 +78,49 @@ impl Reading {
             input.strip_prefix(list).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
         };
         match inputs.iter().find(|input| **input == moved).or_else(|| inputs.iter().find(is_within)) {
-            Some(input) => Problem { field: input.clone(), ..problem },
+            Some(input) => ConfigProblem { field: input.clone(), ..problem },
             None => problem,
         }
     }
 }
 
 /// The box that removes a stored secret.
-const WITHOUT_SECRET: &str = "without_secret";
+const REMOVE_SECRET_FIELD: &str = "without_secret";
 
 /// The inputs of settings, with the input of their secret in its place.
-fn with_secret(at: &str, settings: &[Setting], secret: &Setting, object: &impl Serialize) -> Vec<Input> {
+fn with_secret(at: &str, settings: &[Setting], secret: &Setting, object: &impl Serialize) -> Vec<EditInput> {
     let inputs = |setting: &Setting| match setting.field == secret.field {
-        true => vec![described::own(at, setting, Control::Secret(None))],
-        false => described::inputs(at, &[*setting], object),
+        true => vec![setting_inputs::own(at, setting, InputControl::Secret(None))],
+        false => setting_inputs::inputs(at, &[*setting], object),
     };
     settings.iter().flat_map(inputs).collect()
 }
 
-fn without_secret(at: &str) -> Input {
-    Input::check(format!("{at}.{WITHOUT_SECRET}"), "Remove the stored secret", "", false)
+fn without_secret(at: &str) -> EditInput {
+    EditInput::check(format!("{at}.{REMOVE_SECRET_FIELD}"), "Remove the stored secret", "", false)
 }
 
-fn editor(title: impl Into<String>, action: String, sections: Vec<Section>) -> Editor {
-    Editor { title: title.into(), part: PART, action, sections, related: Vec::new(), buttons: Vec::new() }
+fn editor(title: impl Into<String>, action: String, sections: Vec<FormSection>) -> EditForm {
+    EditForm {
+        title: title.into(),
+        part: PAGE_PATH,
+        action,
+        sections,
+        related: Vec::new(),
+        buttons: Vec::new(),
+    }
 }
 
-/// The form that a path below [`PART`] stands for. A new provider starts from the template in the query.
-fn form_at(settings: &FactorSettings, part: &str, query: Option<&str>) -> Result<Box<dyn PartForm>, Failure> {
-    let form: Option<Box<dyn PartForm>> = match part.split_once('-') {
+/// The form that a path below [`PAGE_PATH`] stands for. A new provider starts from the template in the query.
+fn form_at(
+    settings: &FactorSettings,
+    part: &str,
+    query: Option<&str>,
+) -> Result<Box<dyn FactorSettingsForm>, AppError> {
+    let form: Option<Box<dyn FactorSettingsForm>> = match part.split_once('-') {
         None if part == "sites" => Some(Box::new(sites::SitesForm)),
-        None if part == "radius" => Some(Box::new(radius::Servers)),
-        None if part == "staff" => Some(Box::new(staff::SignIn)),
+        None if part == "radius" => Some(Box::new(radius::RadiusForm)),
+        None if part == "staff" => Some(Box::new(staff::StaffSignInForm)),
         Some(("new", "provider")) => {
             let key = query.and_then(|query| query.strip_prefix("template="));
             provider::ProviderForm::new(key).map(|form| Box::new(form) as _)
@@ -121,11 +132,11 @@ fn form_at(settings: &FactorSettings, part: &str, query: Option<&str>) -> Result
         Some(("issuer", name)) => issuer::IssuerForm::of(settings, name).map(|form| Box::new(form) as _),
         _ => None,
     };
-    form.ok_or_else(|| Failure::new(ErrorCode::NotFound))
+    form.ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
 /// Every form, for the search. The forms for a new provider and a new issuer stand in while there is none.
-pub(super) fn editors(config: &RealmConfig) -> Vec<Editor> {
+pub(super) fn editors(config: &RealmConfig) -> Vec<EditForm> {
     let settings = &config.general.factors;
     let mut parts = ["sites", "radius", "staff"].map(str::to_owned).to_vec();
     parts.extend(settings.providers.iter().map(|provider| format!("provider-{}", provider.name)));
@@ -137,10 +148,10 @@ pub(super) fn editors(config: &RealmConfig) -> Vec<Editor> {
 
 #[derive(Template)]
 #[template(path = "admin/factors.html")]
-struct Overview<'s> {
-    page: Page,
+struct FactorsPage<'s> {
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
+    notice: PageNotice,
     settings: &'s FactorSettings,
     /// The factors that policies can use.
     available: Vec<String>,
@@ -152,10 +163,10 @@ struct Overview<'s> {
 pub(super) async fn overview(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
     let settings = &*config.general.factors;
-    render(&Overview {
+    render(&FactorsPage {
         page: context.page("Factors")?,
-        part: PART,
-        notice: Notice::after(context.saved),
+        part: PAGE_PATH,
+        notice: PageNotice::after(context.saved),
         settings,
         available: settings.available().iter().map(|factor| settings.label(factor)).collect(),
         staff: staff::in_words(&config),
@@ -171,7 +182,7 @@ pub(super) async fn show(
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let form = form_at(&config.general.factors, &part, uri.query())?;
-    form.editor(&config).show(&context, config.revision, Notice::None)
+    form.editor(&config).show(&context, config.revision, PageNotice::None)
 }
 
 fn change(config: &RealmConfig, factors: Box<FactorSettings>) -> ConfigChange {
@@ -181,13 +192,13 @@ fn change(config: &RealmConfig, factors: Box<FactorSettings>) -> ConfigChange {
 pub(super) async fn save(
     context: AdminContext,
     Path(part): Path<String>,
-    Checked(posted): Checked,
+    CsrfCheckedForm(posted): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.seen(&posted).await?;
     let stored = &config.general.factors;
     let form = form_at(stored, &part, None)?;
     let level = context.app.ports.consensus.local().level();
-    let mut reading = Reading {
+    let mut reading = FactorFormReader {
         fields: confirm::opened(&context.app.ports, context.visit.browser, posted),
         level,
         entered: BTreeMap::new(),
@@ -198,22 +209,23 @@ pub(super) async fn save(
     let mut next = stored.clone();
     form.read(&mut reading, &config, &mut next);
     let missing = service_secrets::fill(&context.app.ports, &mut next, stored, &reading.entered);
-    for Problem { field, message } in missing.map_err(Failure::from)? {
+    for ConfigProblem { field, message } in missing.map_err(AppError::from)? {
         reading.fields.refuse(&format!("general.factors.{field}"), &message);
     }
-    let edit = Edit::new(&mut reading.fields, change(&config, next))?.merging();
+    let edit = SubmittedEdit::new(&mut reading.fields, change(&config, next))?.merging();
     let inputs = editor.sections.iter().flat_map(|section| &section.inputs);
     let inputs: Vec<_> = inputs.map(|input| input.name.clone()).collect();
-    let locate =
-        |problems: Vec<Problem>| problems.into_iter().map(|one| reading.located(one, &inputs)).collect();
-    editor.save_and_go(PART, &context, &reading.fields, edit, locate).await
+    let locate = |problems: Vec<ConfigProblem>| {
+        problems.into_iter().map(|one| reading.located(one, &inputs)).collect()
+    };
+    editor.save_and_go(PAGE_PATH, &context, &reading.fields, edit, locate).await
 }
 
 /// Removes a provider or an issuer.
 pub(super) async fn remove(
     context: AdminContext,
     Path(part): Path<String>,
-    Checked(posted): Checked,
+    CsrfCheckedForm(posted): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let editor = form_at(&config.general.factors, &part, None)?.editor(&config);
@@ -221,24 +233,24 @@ pub(super) async fn remove(
     match part.split_once('-') {
         Some(("provider", name)) => next.providers.retain(|provider| provider.name.as_str() != name),
         Some(("issuer", name)) => next.issuers.retain(|issuer| issuer.name.as_str() != name),
-        _ => return Err(Failure::new(ErrorCode::NotFound).into()),
+        _ => return Err(AppError::new(ErrorCode::NotFound).into()),
     }
-    let mut fields = Fields::new(posted);
-    let edit = Edit::new(&mut fields, change(&config, next))?;
+    let mut fields = FormReader::new(posted);
+    let edit = SubmittedEdit::new(&mut fields, change(&config, next))?;
     let note = format!("Removed: {}", editor.title);
     match context.propose(&edit, &note).await? {
-        Verdict::Saved(revision) => Ok(saved(PART, revision)),
-        Verdict::Back => editor.show(&context, config.revision, Notice::None),
-        Verdict::Unconfirmed(outlook) => {
+        EditOutcome::Saved(revision) => Ok(saved(PAGE_PATH, revision)),
+        EditOutcome::Back => editor.show(&context, config.revision, PageNotice::None),
+        EditOutcome::Unconfirmed(outlook) => {
             let action = format!("{}/remove", editor.action);
-            confirm::page(&context, PART, &action, &note, edit.base, outlook, fields.sent())
+            confirm::page(&context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
         }
-        Verdict::Invalid(problems) => {
+        EditOutcome::Invalid(problems) => {
             let places: Vec<_> = problems.into_iter().map(|problem| problem.field).collect();
             let why = format!("It was not removed, because these settings need it: {}.", places.join(", "));
             editor.refuse(&context, config.revision, why)
         }
-        Verdict::Stale(now) => {
+        EditOutcome::Stale(now) => {
             let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
             editor.refuse(&context, now.revision, why)
         }

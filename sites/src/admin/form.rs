@@ -2,8 +2,7 @@
 
 pub(super) mod checkboxes;
 pub(super) mod confirm;
-pub(super) mod custom;
-pub mod described;
+pub(super) mod custom_activity;
 pub(super) mod duration;
 pub(super) mod edit;
 pub mod fields;
@@ -15,6 +14,7 @@ pub(super) mod preset;
 pub(super) mod requirement;
 pub mod review;
 pub(super) mod scope_form;
+pub mod setting_inputs;
 pub mod translations;
 pub(super) mod upload;
 pub mod word_list;

@@ -1,15 +1,15 @@
 //! The part of the fuzz targets that needs this module's own forms.
 
 use super::form::duration;
-use super::form::fields::Fields;
-use super::form::translations::Languages;
+use super::form::fields::FormReader;
+use super::form::translations::TranslationLanguages;
 use super::manual::markdown;
 use super::policy::methods_form::MethodsContext;
 use super::policy::policy_form;
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_sites_engine::configuration::delegation::AccountName;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 use uuid::Uuid;
 
 /// Parses a text as the name of an access account, as a length of time, and as a page of the manual.
@@ -22,7 +22,7 @@ pub(crate) fn text(text: &str) {
 }
 
 /// Parses a form as a policy, and builds the form's sections again from the result.
-pub(crate) fn fields(form: Form) {
+pub(crate) fn fields(form: FormData) {
     let mut config = RealmConfig::empty();
     config.connections.push(DomainConnection {
         id: ConnectionId(Uuid::from_u128(1)),
@@ -32,10 +32,10 @@ pub(crate) fn fields(form: Form) {
         former_profile_attribute: None,
     });
     let present = policy_form::blank(PolicyId(Uuid::from_u128(2)), || Uuid::from_u128(3));
-    let mut fields = Fields::new(form);
+    let mut fields = FormReader::new(form);
     let policy = policy_form::read(&mut fields, &present, &config, || Uuid::from_u128(4));
     fields.take_problems();
-    policy_form::sections(&policy, &config, &Languages::default(), &MethodsContext::default());
+    policy_form::sections(&policy, &config, &TranslationLanguages::default(), &MethodsContext::default());
     if let Err(problems) = config.with(ConfigChange::PutPolicy(Box::new(policy.clone()))) {
         policy_form::located(problems, &policy);
     }

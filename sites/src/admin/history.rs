@@ -3,43 +3,45 @@
 
 use super::context::AdminContext;
 use super::form::confirm::EditPreview;
-use super::form::edit::{Edit, Notice, Verdict, saved};
-use super::form::fields::{Fields, Step};
-use crate::extract::Checked;
+use super::form::edit::{EditOutcome, PageNotice, SubmittedEdit, saved};
+use super::form::fields::{EditStage, FormReader};
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use crate::staff::not_permitted;
-use crate::view::{Page, render, render_as};
+use crate::view::{PageLayout, render, render_as};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use http::StatusCode;
-use passquorum_domain::config::{ConfigChange, Problem, RealmConfig, summary};
-use passquorum_domain::state::State;
+use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig, summary};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
-use passquorum_sites_engine::configuration::history::{self, Irrecoverable, Irreversible, RevisionSummary};
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::configuration::history::{
+    self, RestoreRevisionError, RevisionSummary, UndoRevisionError,
+};
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::text;
 use passquorum_sites_engine::staff::permission::Permission;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 use std::sync::Arc;
 
-const PART: &str = "/admin/history";
-const LATEST: usize = 50;
+const PAGE_PATH: &str = "/admin/history";
+const MAX_ROWS: usize = 50;
 
 #[derive(Template)]
 #[template(path = "admin/history.html")]
-struct ListPage {
-    page: Page,
+struct RevisionListPage {
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
+    notice: PageNotice,
     current: Revision,
     /// Whether the administrator may undo changes.
     may_act: bool,
-    rows: Vec<Row>,
+    rows: Vec<RevisionRow>,
 }
 
-struct Row {
+struct RevisionRow {
     revision: Revision,
     at: String,
     who: String,
@@ -48,7 +50,7 @@ struct Row {
     can_undo: bool,
 }
 
-impl From<RevisionSummary> for Row {
+impl From<RevisionSummary> for RevisionRow {
     fn from(entry: RevisionSummary) -> Self {
         Self {
             revision: entry.revision,
@@ -65,17 +67,17 @@ impl From<RevisionSummary> for Row {
 pub(super) async fn list(context: AdminContext) -> Result<Response, PageError> {
     let state = context.app.ports.current().await?;
     let current = config_of(&state)?.revision;
-    let mut entries = history::entries(&context.app.ports, &state, None, LATEST);
+    let mut entries = history::entries(&context.app.ports, &state, None, MAX_ROWS);
     entries.retain(|entry| may_see(&context, &state, entry.revision));
-    let rows = entries.into_iter().map(Row::from).collect();
-    let notice = Notice::after(context.saved);
+    let rows = entries.into_iter().map(RevisionRow::from).collect();
+    let notice = PageNotice::after(context.saved);
     let page = context.page("History")?;
-    let may_act = context.rights.permit(Permission::TakeBack, None);
-    render(&ListPage { page, part: PART, notice, current, may_act, rows })
+    let may_act = context.rights.permit(Permission::Revert, None);
+    render(&RevisionListPage { page, part: PAGE_PATH, notice, current, may_act, rows })
 }
 
 /// Whether the reader may see what a revision changed.
-fn may_see(context: &AdminContext, state: &State, revision: Revision) -> bool {
+fn may_see(context: &AdminContext, state: &RealmState, revision: Revision) -> bool {
     let both = state.revision_before(revision).zip(state.revision(revision));
     context.rights.show_change(both.map(|(before, after)| (&*before.config, &*after.config)))
 }
@@ -83,21 +85,21 @@ fn may_see(context: &AdminContext, state: &State, revision: Revision) -> bool {
 #[derive(Template)]
 #[template(path = "admin/revision.html")]
 struct RevisionPage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
+    notice: PageNotice,
     wanted: Revision,
     /// The revision that the button is based on.
     current: Revision,
     /// The effects of the rollback or undo.
     outlook: EditPreview,
-    offer: Offer,
+    offer: RevertPrompt,
     /// Whether the administrator may carry it out.
     may_act: bool,
 }
 
 /// The page's texts for a rollback or an undo.
-struct Offer {
+struct RevertPrompt {
     verb: &'static str,
     heading: &'static str,
     then: String,
@@ -110,7 +112,7 @@ struct Offer {
     obstacles: Vec<String>,
 }
 
-impl Offer {
+impl RevertPrompt {
     fn back_to(wanted: Revision, current: Revision) -> Self {
         Self {
             verb: "rollback",
@@ -139,34 +141,34 @@ impl Offer {
         }
     }
 
-    fn refused(self, why: &impl std::fmt::Display, obstacles: &[Problem]) -> Self {
+    fn refused(self, why: &impl std::fmt::Display, obstacles: &[ConfigProblem]) -> Self {
         let refused = Some(format!("{why}."));
         Self { refused, obstacles: obstacles.iter().map(ToString::to_string).collect(), ..self }
     }
 }
 
-fn config_of(state: &State) -> Result<&Arc<RealmConfig>, Failure> {
-    state.config().ok_or_else(|| Failure::new(ErrorCode::NotFound))
+fn config_of(state: &RealmState) -> Result<&Arc<RealmConfig>, AppError> {
+    state.config().ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
-fn parse(id: &str) -> Result<Revision, Failure> {
-    id.parse().map(Revision).map_err(|_| Failure::new(ErrorCode::NotFound))
+fn parse(id: &str) -> Result<Revision, AppError> {
+    id.parse().map(Revision).map_err(|_| AppError::new(ErrorCode::NotFound))
 }
 
 async fn confirmation(
     context: &AdminContext,
-    state: &State,
+    state: &RealmState,
     wanted: Revision,
-    notice: Notice,
+    notice: PageNotice,
 ) -> Result<Response, PageError> {
     let present = config_of(state)?;
     let kept = history::kept(state, wanted)?;
     if !context.rights.show_change(Some((present, &kept.config))) {
         context.permit(present, &kept.config).await?;
     }
-    let offer = Offer::back_to(wanted, present.revision);
+    let offer = RevertPrompt::back_to(wanted, present.revision);
     let offer = match history::way_back(&context.app.ports, state, wanted) {
-        Err(error @ Irrecoverable::Unreadable { .. }) => offer.refused(&error, error.problems()),
+        Err(error @ RestoreRevisionError::Unreadable { .. }) => offer.refused(&error, error.problems()),
         _ => offer,
     };
     let outlook = context.outlook(present, &kept.config).await?;
@@ -179,22 +181,22 @@ fn page_of(
     wanted: Revision,
     current: Revision,
     outlook: EditPreview,
-    offer: Offer,
-    notice: Notice,
+    offer: RevertPrompt,
+    notice: PageNotice,
 ) -> Result<Response, PageError> {
-    let status = if matches!(notice, Notice::Bad(_)) { StatusCode::CONFLICT } else { StatusCode::OK };
+    let status = if matches!(notice, PageNotice::Error(_)) { StatusCode::CONFLICT } else { StatusCode::OK };
     let page = context.page(title)?;
-    let may_act = context.rights.permit(Permission::TakeBack, None);
-    let part = PART;
+    let may_act = context.rights.permit(Permission::Revert, None);
+    let part = PAGE_PATH;
     render_as(status, &RevisionPage { page, part, notice, wanted, current, outlook, offer, may_act })
 }
 
 /// Renders the page that offers to undo one revision.
 async fn undoing(
     context: &AdminContext,
-    state: &State,
+    state: &RealmState,
     wanted: Revision,
-    notice: Notice,
+    notice: PageNotice,
 ) -> Result<Response, PageError> {
     if !may_see(context, state, wanted) {
         return Err(not_permitted(&context.app, &context.staff, &format!("View revision {wanted}"))
@@ -202,7 +204,7 @@ async fn undoing(
             .into());
     }
     let present = config_of(state)?;
-    let offer = Offer::without(wanted);
+    let offer = RevertPrompt::without(wanted);
     let (offer, outlook) = match history::way_around(&context.app.ports, state, wanted) {
         Ok(change) => match present.with(change) {
             Ok(next) => (offer, context.outlook(present, &next).await?),
@@ -211,7 +213,9 @@ async fn undoing(
                 EditPreview::default(),
             ),
         },
-        Err(Irreversible::Irrecoverable(error @ Irrecoverable::NotKept { .. })) => return Err(error.into()),
+        Err(UndoRevisionError::Restore(error @ RestoreRevisionError::NotStored { .. })) => {
+            return Err(error.into());
+        }
         Err(error) => (offer.refused(&error, error.problems()), EditPreview::default()),
     };
     let title = format!("Undo revision {wanted}");
@@ -222,74 +226,74 @@ async fn undoing(
 pub(super) async fn show_undo(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
     let wanted = parse(&id)?;
     let state = context.app.ports.current().await?;
-    undoing(&context, &state, wanted, Notice::None).await
+    undoing(&context, &state, wanted, PageNotice::None).await
 }
 
 /// Undoes one revision.
 pub(super) async fn undo(
     context: AdminContext,
     Path(id): Path<String>,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let wanted = parse(&id)?;
     let state = context.app.ports.current().await?;
     let Ok(change) = history::way_around(&context.app.ports, &state, wanted) else {
         let why = "Nothing was undone.".to_owned();
-        return undoing(&context, &state, wanted, Notice::Bad(why)).await;
+        return undoing(&context, &state, wanted, PageNotice::Error(why)).await;
     };
     let edit = seen(form, change)?;
     match context.propose(&edit, &format!("Undid revision {wanted}")).await? {
-        Verdict::Saved(revision) => Ok(saved(PART, revision)),
-        Verdict::Stale(_) | Verdict::Unconfirmed(_) | Verdict::Back => {
+        EditOutcome::Saved(revision) => Ok(saved(PAGE_PATH, revision)),
+        EditOutcome::Stale(_) | EditOutcome::Unconfirmed(_) | EditOutcome::Back => {
             let why =
                 "The configuration changed in the meantime, so nothing was undone. Check the changes again.";
             let present = context.app.ports.current().await?;
-            undoing(&context, &present, wanted, Notice::Bad(why.to_owned())).await
+            undoing(&context, &present, wanted, PageNotice::Error(why.to_owned())).await
         }
-        Verdict::Invalid(problems) => {
+        EditOutcome::Invalid(problems) => {
             let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
             let why = format!(
                 "Without this revision the configuration would not be valid: {}.",
                 problems.join("; ")
             );
-            undoing(&context, &state, wanted, Notice::Bad(why)).await
+            undoing(&context, &state, wanted, PageNotice::Error(why)).await
         }
     }
 }
 
 /// An edit that counts as confirmed, since its page has already shown what it would change.
-fn seen(form: Form, change: ConfigChange) -> Result<Edit, Failure> {
-    let edit = Edit::new(&mut Fields::new(form), change)?;
-    Ok(Edit { step: Step::Confirmed, is_kept: true, ..edit })
+fn seen(form: FormData, change: ConfigChange) -> Result<SubmittedEdit, AppError> {
+    let edit = SubmittedEdit::new(&mut FormReader::new(form), change)?;
+    Ok(SubmittedEdit { step: EditStage::Confirmed, is_kept: true, ..edit })
 }
 
 /// Shows what a rollback to a revision would change.
 pub(super) async fn show(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
     let wanted = parse(&id)?;
     let state = context.app.ports.current().await?;
-    confirmation(&context, &state, wanted, Notice::None).await
+    confirmation(&context, &state, wanted, PageNotice::None).await
 }
 
 pub(super) async fn roll_back(
     context: AdminContext,
     Path(id): Path<String>,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let wanted = parse(&id)?;
     let state = context.app.ports.current().await?;
     let change: ConfigChange = history::way_back(&context.app.ports, &state, wanted)?;
     let edit = seen(form, change)?;
     match context.propose(&edit, &format!("Rolled back to revision {wanted}")).await? {
-        Verdict::Saved(revision) => Ok(saved(PART, revision)),
-        Verdict::Stale(_) | Verdict::Unconfirmed(_) | Verdict::Back => {
+        EditOutcome::Saved(revision) => Ok(saved(PAGE_PATH, revision)),
+        EditOutcome::Stale(_) | EditOutcome::Unconfirmed(_) | EditOutcome::Back => {
             let why = "The configuration changed in the meantime, so nothing was rolled back. Check the changes again.";
             let present = context.app.ports.current().await?;
-            confirmation(&context, &present, wanted, Notice::Bad(why.to_owned())).await
+            confirmation(&context, &present, wanted, PageNotice::Error(why.to_owned())).await
         }
-        Verdict::Invalid(problems) => {
+        EditOutcome::Invalid(problems) => {
             let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
             let why = format!("That revision is not valid any more: {}.", problems.join("; "));
-            confirmation(&context, &state, wanted, Notice::Bad(why)).await
+            confirmation(&context, &state, wanted, PageNotice::Error(why)).await
         }
     }
 }

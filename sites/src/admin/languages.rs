@@ -4,34 +4,34 @@ pub(super) mod file;
 pub(super) mod texts;
 
 use super::context::AdminContext;
-use super::form::edit::{Edit, Editor, Notice};
-use super::form::fields::Fields;
-use super::form::inputs::{Input, Section};
-use crate::extract::Checked;
+use super::form::edit::{EditForm, PageNotice, SubmittedEdit};
+use super::form::fields::FormReader;
+use super::form::inputs::{EditInput, FormSection};
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::response::Response;
-use passquorum_domain::config::languages::{LanguageSettings, OwnTexts};
+use passquorum_domain::config::languages::{CustomTexts, LanguageSettings};
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::configuration::settings::general::LANGUAGES;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::configuration::settings::general::OFFERED_LANGUAGES;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::{Locales, Texts};
 use std::collections::BTreeSet;
 
-pub(super) const PART: &str = "/admin/languages";
-const OFFERED: &str = "general.languages.offered.";
-const TAG: &str = "new-tag";
-const NAME: &str = "new-name";
+pub(super) const PAGE_PATH: &str = "/admin/languages";
+const OFFERED_FIELD_PREFIX: &str = "general.languages.offered.";
+const TAG_FIELD: &str = "new-tag";
+const NAME_FIELD: &str = "new-name";
 
 fn named(texts: &Texts) -> String {
     format!("{} ({})", texts.name(), texts.language())
 }
 
 /// The texts of the language that a URL names.
-fn texts_of(app: &App, config: &RealmConfig, tag: &str) -> Result<Texts, Failure> {
-    let language = tag.parse().map_err(|_| Failure::new(ErrorCode::NotFound))?;
+fn texts_of(app: &App, config: &RealmConfig, tag: &str) -> Result<Texts, AppError> {
+    let language = tag.parse().map_err(|_| AppError::new(ErrorCode::NotFound))?;
     Ok(app.settings.locales.in_realm(&config.general).texts(&language))
 }
 
@@ -40,7 +40,7 @@ fn change(config: &RealmConfig, languages: LanguageSettings) -> ConfigChange {
 }
 
 /// Replaces the realm's own texts in one language.
-fn with_texts(config: &RealmConfig, language: &Language, texts: OwnTexts) -> ConfigChange {
+fn with_texts(config: &RealmConfig, language: &Language, texts: CustomTexts) -> ConfigChange {
     let mut languages = LanguageSettings::clone(&config.general.languages);
     languages.texts.insert(language.clone(), texts);
     languages.texts.retain(|_, texts| !texts.is_empty());
@@ -53,12 +53,12 @@ fn choices(config: &RealmConfig) -> BTreeSet<Language> {
     known.into_iter().filter(|language| *language != Language::english()).collect()
 }
 
-pub(super) fn editor(config: &RealmConfig, app: &App) -> Editor {
+pub(super) fn editor(config: &RealmConfig, app: &App) -> EditForm {
     let locales = app.settings.locales.in_realm(&config.general);
     let settings = &config.general.languages;
     let choice = |language: Language| {
-        Input::check(
-            format!("{OFFERED}{language}"),
+        EditInput::check(
+            format!("{OFFERED_FIELD_PREFIX}{language}"),
             &named(&locales.texts(&language)),
             "",
             settings.offers(&language),
@@ -66,23 +66,27 @@ pub(super) fn editor(config: &RealmConfig, app: &App) -> Editor {
     };
     let note = "Pages, emails and text messages come in English and in the languages that you select. A language model wrote the translations, and no native speaker has read them.";
     let new = vec![
-        Input::line(TAG, "Language tag", "Such as fi or fr-ca.", ""),
-        Input::line(NAME, "Name of the language", "As its speakers write it, such as Suomi.", ""),
+        EditInput::line(TAG_FIELD, "Language tag", "Such as fi or fr-ca.", ""),
+        EditInput::line(NAME_FIELD, "Name of the language", "As its speakers write it, such as Suomi.", ""),
     ];
     let about_new =
         "You then translate its texts here or upload a catalogue, and select it above when it is ready.";
     let edited =
         locales.known().into_iter().filter(|one| locales.has(one) || settings.texts.contains_key(one));
-    Editor {
+    EditForm {
         title: "Languages".to_owned(),
-        part: PART,
-        action: PART.to_owned(),
+        part: PAGE_PATH,
+        action: PAGE_PATH.to_owned(),
         sections: vec![
-            Section::new(LANGUAGES.label, note, choices(config).into_iter().map(choice).collect()),
-            Section::new("Add a language", about_new, new),
+            FormSection::new(
+                OFFERED_LANGUAGES.label,
+                note,
+                choices(config).into_iter().map(choice).collect(),
+            ),
+            FormSection::new("Add a language", about_new, new),
         ],
         related: edited
-            .map(|one| (format!("{PART}/{one}"), format!("Texts: {}", locales.texts(&one).name())))
+            .map(|one| (format!("{PAGE_PATH}/{one}"), format!("Texts: {}", locales.texts(&one).name())))
             .collect(),
         buttons: Vec::new(),
     }
@@ -90,30 +94,33 @@ pub(super) fn editor(config: &RealmConfig, app: &App) -> Editor {
 
 pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&config, &context.app).show(&context, config.revision, Notice::after(context.saved))
+    editor(&config, &context.app).show(&context, config.revision, PageNotice::after(context.saved))
 }
 
-pub(super) async fn save(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+pub(super) async fn save(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
     let config = context.seen(&form).await?;
-    let mut fields = Fields::new(form);
+    let mut fields = FormReader::new(form);
     let mut languages = LanguageSettings::clone(&config.general.languages);
     let ticked: BTreeSet<Language> =
-        fields.ticked(OFFERED).iter().filter_map(|tag| tag.parse().ok()).collect();
+        fields.ticked(OFFERED_FIELD_PREFIX).iter().filter_map(|tag| tag.parse().ok()).collect();
     if choices(&config).iter().any(|language| ticked.contains(language) != languages.offers(language)) {
         languages.offered = ticked.into_iter().chain([Language::english()]).collect();
     }
-    let tag = fields.text(TAG).replace('_', "-");
-    let name = fields.text(NAME);
-    let mut next = PART.to_owned();
+    let tag = fields.text(TAG_FIELD).replace('_', "-");
+    let name = fields.text(NAME_FIELD);
+    let mut next = PAGE_PATH.to_owned();
     match tag.parse::<Language>() {
         _ if tag.is_empty() && name.is_empty() => {}
-        Err(error) => fields.refuse(TAG, &error.to_string()),
-        Ok(_) if name.is_empty() => fields.refuse(NAME, "enter the name that users choose it by"),
+        Err(error) => fields.refuse(TAG_FIELD, &error.to_string()),
+        Ok(_) if name.is_empty() => fields.refuse(NAME_FIELD, "enter the name that users choose it by"),
         Ok(language) => {
-            next = format!("{PART}/{language}");
+            next = format!("{PAGE_PATH}/{language}");
             languages.texts.entry(language).or_default().insert("language-name".to_owned(), name);
         }
     }
-    let edit = Edit::new(&mut fields, change(&config, languages))?.merging();
+    let edit = SubmittedEdit::new(&mut fields, change(&config, languages))?.merging();
     editor(&config, &context.app).save_and_go(&next, &context, &fields, edit, |problems| problems).await
 }

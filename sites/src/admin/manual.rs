@@ -4,7 +4,7 @@ pub mod markdown;
 
 use super::context::AdminContext;
 use crate::page_error::PageError;
-use crate::view::{Page, render};
+use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::extract::OriginalUri;
 use axum::extract::Path;
@@ -12,14 +12,14 @@ use axum::response::IntoResponse as _;
 use axum::response::Response;
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::ManualPage;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 
 #[derive(Template)]
 #[template(path = "admin/manual.html")]
 struct ManualView {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
     html: String,
     /// The name and title of each page.
@@ -52,11 +52,11 @@ pub(super) async fn page(
     context: AdminContext,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
-    let asked = Form::parse(uri.query().unwrap_or("").as_bytes())?;
+    let asked = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
     let on = asked.text("on").unwrap_or("");
     let manual = context.app.settings.manual;
     let topic = manual.iter().find(|topic| topic.name == on || topic.parts.contains(&on)).or(manual.first());
-    let topic = topic.ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    let topic = topic.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
     let html = markdown::to_html(topic.text, &|link| address(manual, link));
     let topics = manual.iter().map(|topic| (topic.name, title(topic))).collect();
     render(&ManualView { page: context.page(title(topic))?, part: "/admin/manual", html, topics })
@@ -64,7 +64,7 @@ pub(super) async fn page(
 
 pub(super) async fn picture(context: AdminContext, Path(name): Path<String>) -> Result<Response, PageError> {
     let bytes =
-        picture_of(context.app.settings.manual, &name).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+        picture_of(context.app.settings.manual, &name).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
     let kind = if name.ends_with(".svg") { "image/svg+xml" } else { "image/png" };
     Ok(([(CONTENT_TYPE, kind), (CACHE_CONTROL, "private, max-age=3600")], bytes).into_response())
 }

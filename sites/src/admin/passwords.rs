@@ -9,13 +9,13 @@ pub(super) mod word_lists;
 
 use super::context::AdminContext;
 use super::form::confirm;
-use super::form::edit::{Edit, Editor, Notice, Verdict, saved};
-use super::form::fields::Fields;
-use super::form::inputs::Section;
-use super::form::translations::Languages;
-use crate::extract::Checked;
+use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, saved};
+use super::form::fields::FormReader;
+use super::form::inputs::FormSection;
+use super::form::translations::TranslationLanguages;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render_as};
+use crate::view::{PageLayout, render_as};
 use askama::Template;
 use axum::response::Response;
 use http::StatusCode;
@@ -25,24 +25,24 @@ use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope, PolicyMode};
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::projections::controllers::DomainControllers;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::AuditEvent;
-use passquorum_domain::state::controllers::Enforcement;
+use passquorum_domain::state::controllers::EnforcementStatus;
 use passquorum_sites_engine::configuration::connected_systems::{check_for, policies_using, target_name};
 use passquorum_sites_engine::locale::{Message, text};
-use passquorum_sites_engine::passwords::explained::{RulesExplanation, explain};
-use passquorum_sites_engine::passwords::wording::for_administrators;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::passwords::explanation::{RulesExplanation, explain};
+use passquorum_sites_engine::passwords::rule_texts::for_administrators;
+use passquorum_sites_engine::visitor::FormData;
 
-pub(super) const PART: &str = "/admin/passwords";
+pub(super) const PAGE_PATH: &str = "/admin/passwords";
 
 #[derive(Template)]
 #[template(path = "admin/passwords.html")]
-struct Overview {
-    page: Page,
+struct PasswordsPage {
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
-    rows: Vec<Row>,
+    notice: PageNotice,
+    rows: Vec<PasswordPolicyRow>,
     /// The name of each list and the number of its words.
     lists: Vec<(String, usize)>,
     has_windows_domain: bool,
@@ -67,7 +67,7 @@ struct SystemLookup {
     result: Result<String, String>,
 }
 
-struct Row {
+struct PasswordPolicyRow {
     link: String,
     name: String,
     mode: PolicyMode,
@@ -98,8 +98,8 @@ fn scope_in_words(config: &RealmConfig, scope: &PasswordScope) -> String {
     }
 }
 
-fn rows(config: &RealmConfig, state: &State) -> Vec<Row> {
-    let row = |policy: &PasswordPolicy, link, scope| Row {
+fn rows(config: &RealmConfig, state: &RealmState) -> Vec<PasswordPolicyRow> {
+    let row = |policy: &PasswordPolicy, link, scope| PasswordPolicyRow {
         link,
         name: policy.name.clone(),
         mode: policy.mode,
@@ -123,12 +123,12 @@ fn rows(config: &RealmConfig, state: &State) -> Vec<Row> {
 }
 
 /// The CSS class of a controller's badge.
-pub(super) fn look_of(enforcement: &Enforcement) -> &'static str {
+pub(super) fn look_of(enforcement: &EnforcementStatus) -> &'static str {
     match enforcement {
-        Enforcement::Enforces => "good",
-        Enforcement::NotProved => "",
-        Enforcement::OldRules => "warn",
-        Enforcement::DoesNotEnforce | Enforcement::RefusesEverything => "bad",
+        EnforcementStatus::Enforces => "good",
+        EnforcementStatus::NotProved => "",
+        EnforcementStatus::OldRules => "warn",
+        EnforcementStatus::DoesNotEnforce | EnforcementStatus::RefusesEverything => "bad",
     }
 }
 
@@ -149,10 +149,10 @@ async fn page(
         policies: policies_using(&config, &system.name).join(", "),
         is_checked: checked.as_ref().is_some_and(|checked| checked.system == system.name),
     });
-    let overview = Overview {
+    let overview = PasswordsPage {
         page: context.page("Passwords")?,
-        part: PART,
-        notice: Notice::after(context.saved),
+        part: PAGE_PATH,
+        notice: PageNotice::after(context.saved),
         rows: rows(&config, &state),
         has_windows_domain: config.windows_domains().next().is_some(),
         lists: lists.collect(),
@@ -169,7 +169,10 @@ pub(super) async fn overview(context: AdminContext) -> Result<Response, PageErro
 }
 
 /// Shows the rules of one user.
-pub(super) async fn of_user(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+pub(super) async fn of_user(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
     let name = form.text("name").unwrap_or("").trim();
     let (status, answer) = match LoginName::parse(name) {
         Ok(parsed) => (StatusCode::OK, Ok(explain(&context.app.ports, &parsed).await?)),
@@ -178,7 +181,7 @@ pub(super) async fn of_user(context: AdminContext, Checked(form): Checked) -> Re
     page(
         &context,
         status,
-        Some(RulesLookup { name: name.chars().take(LoginName::MAX).collect(), answer }),
+        Some(RulesLookup { name: name.chars().take(LoginName::MAX_LEN).collect(), answer }),
         None,
     )
     .await
@@ -187,7 +190,7 @@ pub(super) async fn of_user(context: AdminContext, Checked(form): Checked) -> Re
 /// Checks a connected system, and the account of one user in it.
 pub(super) async fn check_system(
     context: AdminContext,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let system = systems::stored(&config, form.text("system").unwrap_or(""))?;
@@ -196,28 +199,28 @@ pub(super) async fn check_system(
         Ok(name) => (StatusCode::OK, check_for(&context.app, &config, system, name.as_ref()).await?),
         Err(error) => (StatusCode::UNPROCESSABLE_ENTITY, Err(format!("User name: {error}."))),
     };
-    let user = user.chars().take(LoginName::MAX).collect();
+    let user = user.chars().take(LoginName::MAX_LEN).collect();
     page(&context, status, None, Some(SystemLookup { system: system.name.clone(), user, result })).await
 }
 
 /// Proposes to remove what `editor` edits.
 async fn propose_removal(
     context: &AdminContext,
-    editor: Editor,
-    posted: Form,
+    editor: EditForm,
+    posted: FormData,
     change: ConfigChange,
 ) -> Result<Response, PageError> {
-    let mut fields = Fields::new(posted);
-    let edit = Edit::new(&mut fields, change)?;
+    let mut fields = FormReader::new(posted);
+    let edit = SubmittedEdit::new(&mut fields, change)?;
     let note = format!("Removed: {}", editor.title);
     match context.propose(&edit, &note).await? {
-        Verdict::Saved(revision) => Ok(saved(PART, revision)),
-        Verdict::Back => editor.show(context, context.config().await?.revision, Notice::None),
-        Verdict::Unconfirmed(outlook) => {
+        EditOutcome::Saved(revision) => Ok(saved(PAGE_PATH, revision)),
+        EditOutcome::Back => editor.show(context, context.config().await?.revision, PageNotice::None),
+        EditOutcome::Unconfirmed(outlook) => {
             let action = format!("{}/remove", editor.action);
-            confirm::page(context, PART, &action, &note, edit.base, outlook, fields.sent())
+            confirm::page(context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
         }
-        Verdict::Invalid(_) | Verdict::Stale(_) => {
+        EditOutcome::Invalid(_) | EditOutcome::Stale(_) => {
             let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
             editor.refuse(context, context.config().await?.revision, why)
         }
@@ -225,13 +228,13 @@ async fn propose_removal(
 }
 
 /// Every form, for the search. The form for a new policy stands in while there is none.
-pub(super) fn editors(config: &RealmConfig, languages: &Languages) -> Vec<Editor> {
+pub(super) fn editors(config: &RealmConfig, languages: &TranslationLanguages) -> Vec<EditForm> {
     let policies =
         config.general.passwords.policies.iter().map(|policy| policy::editor(policy, config, languages));
     let mut editors: Vec<_> = policies.collect();
     if editors.is_empty() {
-        editors.push(Editor {
-            action: policy::NEW.to_owned(),
+        editors.push(EditForm {
+            action: policy::NEW_POLICY_PATH.to_owned(),
             ..policy::editor(&PasswordPolicy::none(), config, languages)
         });
     }
@@ -240,10 +243,10 @@ pub(super) fn editors(config: &RealmConfig, languages: &Languages) -> Vec<Editor
     editors
 }
 
-fn editor(title: impl Into<String>, action: impl Into<String>, sections: Vec<Section>) -> Editor {
-    Editor {
+fn editor(title: impl Into<String>, action: impl Into<String>, sections: Vec<FormSection>) -> EditForm {
+    EditForm {
         title: title.into(),
-        part: PART,
+        part: PAGE_PATH,
         action: action.into(),
         sections,
         related: Vec::new(),

@@ -11,43 +11,48 @@ pub(super) mod questions;
 pub(super) mod workflows;
 
 use super::context::AdminContext;
-use super::form::edit::{Edit, Editor, Notice, Verdict, saved};
-use super::form::fields::Fields;
-use super::form::inputs::{Input, Section};
-use super::form::translations::Languages;
+use super::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, saved};
+use super::form::fields::FormReader;
+use super::form::inputs::{EditInput, FormSection};
+use super::form::translations::TranslationLanguages;
 use super::form::{confirm, lookup, preset};
-use crate::extract::Checked;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::extract::Path;
 use axum::response::Response;
 use methods_form::MethodsContext;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::preset::Preset;
+use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::configuration::saving::is_everybody;
-use passquorum_sites_engine::configuration::starter;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::configuration::default_policy;
+use passquorum_sites_engine::configuration::save_warnings::is_everybody;
+use passquorum_sites_engine::error::AppError;
 use policy_form::{blank, located, people, read, read_people, sections};
 use std::collections::BTreeSet;
 
-pub(super) const PART: &str = "/admin/policies";
+pub(super) const PAGE_PATH: &str = "/admin/policies";
 
 /// The box that puts a new policy before the others.
-const FIRST: &str = "first";
+const INSERT_FIRST_FIELD: &str = "first";
 /// A field that the form for a new policy lacks. The form of the previous release has it.
-const OF_LONG_FORM: &str = "lockout.threshold";
+const FULL_FORM_FIELD: &str = "lockout.threshold";
 
-pub(super) fn editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> Editor {
-    let path = format!("{PART}/{}", policy.id);
-    Editor {
+pub(super) fn editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> EditForm {
+    let path = format!("{PAGE_PATH}/{}", policy.id);
+    EditForm {
         title: config.policy(policy.id).map_or("New policy".to_owned(), |one| format!("Policy {}", one.name)),
-        part: PART,
-        sections: sections(policy, config, &Languages::of(app), &MethodsContext::of(&app.ports, config)),
+        part: PAGE_PATH,
+        sections: sections(
+            policy,
+            config,
+            &TranslationLanguages::of(app),
+            &MethodsContext::of(&app.ports, config),
+        ),
         related: vec![
             (format!("{path}/questions"), "Edit the question list".to_owned()),
             (format!("{path}/workflows"), "Design the workflows".to_owned()),
@@ -58,10 +63,10 @@ pub(super) fn editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App)
 }
 
 /// The form for a new policy. It asks only for the name, the users, a preset and the place in the order.
-fn short_editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> Editor {
+fn short_editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> EditForm {
     let mut sections = people(policy, config);
     if app.ports.is_at(FeatureLevel::EIGHTH) {
-        sections.push(Section::new("Preset", "", vec![preset::input(Preset::Standard)]));
+        sections.push(FormSection::new("Preset", "", vec![preset::input(PolicyPreset::Standard)]));
     }
     let for_all =
         config.policies.iter().find(|one| one.scope.iter().any(|scope| is_everybody(config, scope)));
@@ -72,17 +77,18 @@ fn short_editor(policy: &ManagementPolicy, config: &RealmConfig, app: &App) -> E
         ),
         None => "The first matching policy applies.".to_owned(),
     };
-    let first = Input::check(FIRST, "Put it before the other policies", &hint, for_all.is_some());
+    let first =
+        EditInput::check(INSERT_FIRST_FIELD, "Put it before the other policies", &hint, for_all.is_some());
     if !config.policies.is_empty() {
-        sections.push(Section::new("Order", "", vec![first]));
+        sections.push(FormSection::new("Order", "", vec![first]));
     }
     if let Some(section) = sections.first_mut() {
         "You can change its methods, password rules and workflows once it is saved."
             .clone_into(&mut section.note);
     }
     let title = "New policy".to_owned();
-    let action = format!("{PART}/{}", policy.id);
-    Editor { title, part: PART, action, sections, related: Vec::new(), buttons: Vec::new() }
+    let action = format!("{PAGE_PATH}/{}", policy.id);
+    EditForm { title, part: PAGE_PATH, action, sections, related: Vec::new(), buttons: Vec::new() }
 }
 
 /// The policy with this id, or a new policy with this id and default settings.
@@ -101,8 +107,8 @@ fn present_or_blank(context: &AdminContext, config: &RealmConfig, id: PolicyId) 
     })
 }
 
-pub(super) fn parse(id: &str) -> Result<PolicyId, Failure> {
-    id.parse().map_err(|_| Failure::new(ErrorCode::NotFound))
+pub(super) fn parse(id: &str) -> Result<PolicyId, AppError> {
+    id.parse().map_err(|_| AppError::new(ErrorCode::NotFound))
 }
 
 /// Shows the form for a new policy.
@@ -112,27 +118,27 @@ pub(super) async fn new(context: AdminContext) -> Result<Response, PageError> {
     short_editor(&present_or_blank(&context, &config, id), &config, &context.app).show(
         &context,
         config.revision,
-        Notice::None,
+        PageNotice::None,
     )
 }
 
 pub(super) async fn show(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let policy = config.policy(parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
-    editor(policy, &config, &context.app).show(&context, config.revision, Notice::after(context.saved))
+    let policy = config.policy(parse(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    editor(policy, &config, &context.app).show(&context, config.revision, PageNotice::after(context.saved))
 }
 
 /// Saves a new or an existing policy.
 pub(super) async fn save(
     context: AdminContext,
     Path(id): Path<String>,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let id = parse(&id)?;
     let config = context.seen(&form).await?;
     let present = present_or_blank(&context, &config, id);
-    let mut fields = Fields::new(form);
-    let is_short = config.policy(id).is_none() && fields.raw(OF_LONG_FORM).is_empty();
+    let mut fields = FormReader::new(form);
+    let is_short = config.policy(id).is_none() && fields.raw(FULL_FORM_FIELD).is_empty();
     let editor = if is_short {
         short_editor(&present, &config, &context.app)
     } else {
@@ -142,44 +148,51 @@ pub(super) async fn save(
         fields.add_reserved(&editor.sections);
     }
     lookup::resolve(&context.app.ports, &config, &editor.sections, &mut fields).await;
-    let factors = starter::factors(&context.app.ports, &config);
+    let factors = default_policy::factors(&context.app.ports, &config);
     let policy = if is_short {
         let mut policy = read_people(&mut fields, &present, &config);
         if let Some(preset) = preset::read(&fields) {
-            preset.apply(&mut policy, starter::has_passkeys(&factors));
+            preset.apply(&mut policy, default_policy::has_passkeys(&factors));
         }
         policy
     } else {
         read(&mut fields, &present, &config, || fresh_uuid(&*context.app.ports.entropy))
     };
-    let change = starter::change(&config, policy.clone(), factors, is_short && fields.is_checked(FIRST));
-    let edit = Edit::new(&mut fields, change)?.merging();
+    let change = default_policy::change(
+        &config,
+        policy.clone(),
+        factors,
+        is_short && fields.is_checked(INSERT_FIRST_FIELD),
+    );
+    let edit = SubmittedEdit::new(&mut fields, change)?.merging();
     editor.save(&context, &fields, edit, |problems| located(problems, &policy)).await
 }
 
 pub(super) async fn remove(
     context: AdminContext,
     Path(id): Path<String>,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let policy = config.policy(parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
-    let mut fields = Fields::new(form);
-    let edit = Edit::new(&mut fields, ConfigChange::RemovePolicy(policy.id))?;
+    let policy = config.policy(parse(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    let mut fields = FormReader::new(form);
+    let edit = SubmittedEdit::new(&mut fields, ConfigChange::RemovePolicy(policy.id))?;
     let note = format!("Removed policy {}", policy.name);
     match context.propose(&edit, &note).await? {
-        Verdict::Saved(revision) => Ok(saved(PART, revision)),
-        Verdict::Back => editor(policy, &config, &context.app).show(&context, config.revision, Notice::None),
-        Verdict::Unconfirmed(outlook) => {
-            let action = format!("{PART}/{}/remove", policy.id);
-            confirm::page(&context, PART, &action, &note, edit.base, outlook, fields.sent())
+        EditOutcome::Saved(revision) => Ok(saved(PAGE_PATH, revision)),
+        EditOutcome::Back => {
+            editor(policy, &config, &context.app).show(&context, config.revision, PageNotice::None)
         }
-        Verdict::Invalid(problems) => {
+        EditOutcome::Unconfirmed(outlook) => {
+            let action = format!("{PAGE_PATH}/{}/remove", policy.id);
+            confirm::page(&context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
+        }
+        EditOutcome::Invalid(problems) => {
             let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
             let why = format!("It is still in use, so it was not removed. {}.", problems.join("; "));
             editor(policy, &config, &context.app).refuse(&context, config.revision, why)
         }
-        Verdict::Stale(_) => {
+        EditOutcome::Stale(_) => {
             let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
             editor(policy, &config, &context.app).refuse(&context, config.revision, why)
         }

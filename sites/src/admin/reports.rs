@@ -1,37 +1,37 @@
 //! The reports: their list, and each one as a page or a file. Each report that is read leaves an audit record.
 
-mod query;
+mod report_form;
 pub(super) mod settings;
 
 use super::context::AdminContext;
-use super::form::edit::Notice;
-use crate::extract::Checked;
+use super::form::edit::PageNotice;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render, render_as};
+use crate::view::{PageLayout, render, render_as};
 use askama::Template;
 use axum::extract::OriginalUri;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::{StatusCode, header};
 use passquorum_domain::config::{PeriodDirection, RealmConfig, ReportKind};
 use passquorum_domain::types::time::Span;
-use passquorum_reports::{ActionFilter, Cell, Query, Rows, Table};
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::profiles::census::{self, Census};
+use passquorum_reports::{ActionFilter, ReportCell, ReportData, ReportQuery, RowRange};
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::profiles::census::{self, CensusStatus};
 use passquorum_sites_engine::reports::filters::FilterError;
 use passquorum_sites_engine::reports::{self, FileFormat};
-use passquorum_sites_engine::visitor::Form;
-use query::ReportQuery;
+use passquorum_sites_engine::visitor::FormData;
+use report_form::ReportForm;
 use std::sync::Arc;
 
-pub(super) const PART: &str = "/admin/reports";
-pub(super) const SHOW: &str = "/admin/reports/show";
+pub(super) const PAGE_PATH: &str = "/admin/reports";
+pub(super) const REPORT_PATH: &str = "/admin/reports/show";
 /// Rows on a page.
 const MAX_ROWS: usize = 200;
 
 #[derive(Template)]
 #[template(path = "admin/reports.html")]
-struct ListPage {
-    page: Page,
+struct ReportListPage {
+    page: PageLayout,
     part: &'static str,
     groups: Vec<(&'static str, Vec<ReportKind>)>,
 }
@@ -39,13 +39,13 @@ struct ListPage {
 #[derive(Template)]
 #[template(path = "admin/report.html")]
 struct ReportPage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
-    asked: ReportQuery,
+    notice: PageNotice,
+    asked: ReportForm,
     config: Arc<RealmConfig>,
     /// None if the form has a mistake.
-    result: Option<(Query, Table)>,
+    result: Option<(ReportQuery, ReportData)>,
     mistake: Option<FilterError>,
 }
 
@@ -58,16 +58,16 @@ impl ReportPage {
         self.mistake.as_ref().is_some_and(|mistake| mistake.field == field)
     }
 
-    fn class(cell: &Cell) -> &'static str {
+    fn class(cell: &ReportCell) -> &'static str {
         match cell {
-            Cell::Text(_) => "text",
-            Cell::Number(_) => "count",
-            Cell::Time(_) => "when",
+            ReportCell::Text(_) => "text",
+            ReportCell::Number(_) => "count",
+            ReportCell::Time(_) => "when",
         }
     }
 
     /// The numbers of the first and the last row of this page.
-    fn rows(&self, table: &Table) -> String {
+    fn rows(&self, table: &ReportData) -> String {
         let before = self.asked.page * MAX_ROWS;
         format!("Rows {} to {}", before + 1, before + table.rows.len())
     }
@@ -80,7 +80,7 @@ pub(super) async fn list(context: AdminContext) -> Result<Response, PageError> {
         group("What happened", |kind| kind.direction() == Some(PeriodDirection::Past)),
         group("Users today", |kind| kind.direction() != Some(PeriodDirection::Past)),
     ];
-    render(&ListPage { page: context.page("Reports")?, part: PART, groups })
+    render(&ReportListPage { page: context.page("Reports")?, part: PAGE_PATH, groups })
 }
 
 pub(super) async fn show(
@@ -88,27 +88,27 @@ pub(super) async fn show(
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let asked = ReportQuery::read(&Form::parse(uri.query().unwrap_or("").as_bytes())?)?;
+    let asked = ReportForm::read(&FormData::parse(uri.query().unwrap_or("").as_bytes())?)?;
     let query = match asked.query(&context, &config) {
         Ok(query) => query,
         Err(mistake) => return refuse(&context, config, asked, mistake),
     };
-    let notice = match census::soon(&context.app, census::FRESH).await {
-        Census::Fresh => Notice::None,
-        Census::UnderWay => Notice::Good(
+    let notice = match census::soon(&context.app, census::MAX_CENSUS_AGE).await {
+        CensusStatus::Fresh => PageNotice::None,
+        CensusStatus::InProgress => PageNotice::Success(
             "The directory is being read, so users may be missing. Reload this page in a minute.".to_owned(),
         ),
-        Census::Failed(why) => Notice::Bad(format!(
+        CensusStatus::Failed(why) => PageNotice::Error(format!(
             "The directory could not be read, so users may be missing or outdated. {why}"
         )),
     };
-    let rows = Rows { skip: asked.page * MAX_ROWS, most: MAX_ROWS };
+    let rows = RowRange { skip: asked.page * MAX_ROWS, most: MAX_ROWS };
     let table = read(&context, &config, &query, rows, "page").await?;
     let page = context.page(query.kind.title())?;
     let asked = asked.showing(&query);
     render(&ReportPage {
         page,
-        part: PART,
+        part: PAGE_PATH,
         notice,
         asked,
         config,
@@ -118,9 +118,12 @@ pub(super) async fn show(
 }
 
 /// Takes the form of a report. It is a POST, so that no user's name appears in a URL.
-pub(super) async fn send(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+pub(super) async fn send(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let mut asked = ReportQuery::read(&form)?;
+    let mut asked = ReportForm::read(&form)?;
     let found = asked.look_up_name(&context, &config).await?.and(asked.look_up_unit(&context, &config).await);
     let query = match found.and_then(|()| asked.query(&context, &config)) {
         Ok(query) => query,
@@ -137,9 +140,9 @@ pub(super) async fn send(context: AdminContext, Checked(form): Checked) -> Resul
         }
     };
     let unfit = |message: String| FilterError { field: "report", message };
-    match census::soon(&context.app, census::FRESH).await {
-        Census::Fresh => {}
-        Census::UnderWay => {
+    match census::soon(&context.app, census::MAX_CENSUS_AGE).await {
+        CensusStatus::Fresh => {}
+        CensusStatus::InProgress => {
             return refuse(
                 &context,
                 config,
@@ -148,9 +151,9 @@ pub(super) async fn send(context: AdminContext, Checked(form): Checked) -> Resul
             );
         }
         // The history is worth most when the directory is down, and the page has said that names may be outdated.
-        Census::Failed(_) => {}
+        CensusStatus::Failed(_) => {}
     }
-    let table = read(&context, &config, &query, Rows::FILE, form.extension()).await?;
+    let table = read(&context, &config, &query, RowRange::FILE, form.extension()).await?;
     if table.has_more {
         return refuse(&context, config, asked, unfit(reports::too_long()));
     }
@@ -163,10 +166,10 @@ pub(super) async fn send(context: AdminContext, Checked(form): Checked) -> Resul
 async fn read(
     context: &AdminContext,
     config: &RealmConfig,
-    query: &Query,
-    rows: Rows,
+    query: &ReportQuery,
+    rows: RowRange,
     form: &str,
-) -> Result<Table, Failure> {
+) -> Result<ReportData, AppError> {
     let ports = &context.app.ports;
     let table = reports::table(ports, config, query, rows).await?;
     let how = format!("as {form}, by {}", context.staff.display_name);
@@ -177,11 +180,12 @@ async fn read(
 fn refuse(
     context: &AdminContext,
     config: Arc<RealmConfig>,
-    asked: ReportQuery,
+    asked: ReportForm,
     mistake: FilterError,
 ) -> Result<Response, PageError> {
     let page = context.page(asked.kind.title())?;
-    let notice = Notice::Bad(mistake.message.clone());
-    let page = ReportPage { page, part: PART, notice, asked, config, result: None, mistake: Some(mistake) };
+    let notice = PageNotice::Error(mistake.message.clone());
+    let page =
+        ReportPage { page, part: PAGE_PATH, notice, asked, config, result: None, mistake: Some(mistake) };
     render_as(StatusCode::UNPROCESSABLE_ENTITY, &page)
 }

@@ -1,27 +1,27 @@
 //! Who may do what: the groups of administrators by their role, and the realm's operators of the helpdesk.
 
 use super::context::AdminContext;
-use super::form::edit::{Edit, Editor, Notice};
-use super::form::fields::Fields;
+use super::form::edit::{EditForm, PageNotice, SubmittedEdit};
+use super::form::fields::FormReader;
 use super::form::groups::{group_inputs, read_groups};
-use super::form::inputs::Section;
+use super::form::inputs::FormSection;
 use super::form::lookup;
-use crate::extract::Checked;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::response::Response;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
-use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use std::collections::BTreeSet;
 
-const PART: &str = "/admin/roles";
-const FULL: &str = "administrators";
-const HELPDESK: &str = "helpdesk";
+const PAGE_PATH: &str = "/admin/roles";
+const ADMINISTRATORS_FIELD: &str = "administrators";
+const HELPDESK_FIELD: &str = "helpdesk";
 
 /// A role with its place in the form. The policy administrator's role appears once for each policy.
-struct Kind {
+struct RoleSection {
     at: String,
     role: AdminRole,
     title: String,
@@ -29,11 +29,15 @@ struct Kind {
 }
 
 /// The roles that a realm may give.
-fn kinds(config: &RealmConfig) -> Vec<Kind> {
-    let kind =
-        |at: &str, role, title: &str, note| Kind { at: at.to_owned(), role, title: title.to_owned(), note };
+fn kinds(config: &RealmConfig) -> Vec<RoleSection> {
+    let kind = |at: &str, role, title: &str, note| RoleSection {
+        at: at.to_owned(),
+        role,
+        title: title.to_owned(),
+        note,
+    };
     let mut kinds = vec![kind(
-        FULL,
+        ADMINISTRATORS_FIELD,
         AdminRole::Full,
         "Administrators",
         "Members of these groups may do everything on this site. Nested members are included. At least one group must remain.",
@@ -58,7 +62,7 @@ fn kinds(config: &RealmConfig) -> Vec<Kind> {
             "After a breach they can request actions for many users. An administrator with the full role approves each request.",
         ),
     ]);
-    kinds.extend(config.policies.iter().map(|policy: &ManagementPolicy| Kind {
+    kinds.extend(config.policies.iter().map(|policy: &ManagementPolicy| RoleSection {
         at: format!("policy.{}", policy.id),
         role: AdminRole::PolicyAdministrator([policy.id].into()),
         title: format!("Administrators of the policy {}", policy.name),
@@ -67,8 +71,8 @@ fn kinds(config: &RealmConfig) -> Vec<Kind> {
     kinds
 }
 
-pub fn sections(config: &RealmConfig) -> Vec<Section> {
-    let of_kind = |kind: Kind| {
+pub fn sections(config: &RealmConfig) -> Vec<FormSection> {
+    let of_kind = |kind: RoleSection| {
         let has_role = |group: &&AdministratorGroup| match (&group.role, &kind.role) {
             (AdminRole::PolicyAdministrator(all), AdminRole::PolicyAdministrator(one)) => {
                 all.is_superset(one)
@@ -82,20 +86,20 @@ pub fn sections(config: &RealmConfig) -> Vec<Section> {
             AdminRole::ReadOnly | AdminRole::Auditor => "Readers and auditors",
             AdminRole::PolicyAdministrator(_) => "Policy administrators",
         };
-        Section::new(kind.title, kind.note, group_inputs(&kind.at, config, &groups)).in_tab(tab)
+        FormSection::new(kind.title, kind.note, group_inputs(&kind.at, config, &groups)).in_tab(tab)
     };
     let mut sections: Vec<_> = kinds(config).into_iter().map(of_kind).collect();
     let note = "They may help every user whom a policy serves. To let operators help the users of one policy only, name them in that policy.";
     sections.push(
-        Section::new("Helpdesk operators", note, group_inputs(HELPDESK, config, &config.helpdesk))
+        FormSection::new("Helpdesk operators", note, group_inputs(HELPDESK_FIELD, config, &config.helpdesk))
             .in_tab("Helpdesk operators"),
     );
     sections
 }
 
-pub fn read(fields: &mut Fields, present: &RealmConfig) -> Vec<AdministratorGroup> {
+pub fn read(fields: &mut FormReader, present: &RealmConfig) -> Vec<AdministratorGroup> {
     let mut groups: Vec<AdministratorGroup> = Vec::new();
-    for Kind { at, role, .. } in kinds(present) {
+    for RoleSection { at, role, .. } in kinds(present) {
         for scope in read_groups(fields, &at, present) {
             let group = AdministratorGroup { role: role.clone(), ..scope.into() };
             join(&mut groups, group);
@@ -131,11 +135,11 @@ fn grants(groups: &[AdministratorGroup]) -> BTreeSet<(ConnectionId, &Distinguish
     of_all.collect()
 }
 
-pub(super) fn editor(config: &RealmConfig) -> Editor {
-    Editor {
+pub(super) fn editor(config: &RealmConfig) -> EditForm {
+    EditForm {
         title: "Roles".to_owned(),
-        part: PART,
-        action: PART.to_owned(),
+        part: PAGE_PATH,
+        action: PAGE_PATH.to_owned(),
         sections: sections(config),
         related: Vec::new(),
         buttons: Vec::new(),
@@ -144,15 +148,18 @@ pub(super) fn editor(config: &RealmConfig) -> Editor {
 
 pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&config).show(&context, config.revision, Notice::after(context.saved))
+    editor(&config).show(&context, config.revision, PageNotice::after(context.saved))
 }
 
-pub(super) async fn save(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+pub(super) async fn save(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
     let config = context.seen(&form).await?;
-    let mut fields = Fields::new(form);
+    let mut fields = FormReader::new(form);
     lookup::resolve(&context.app.ports, &config, &sections(&config), &mut fields).await;
     let administrators = read(&mut fields, &config);
-    let helpdesk = read_groups(&mut fields, HELPDESK, &config);
+    let helpdesk = read_groups(&mut fields, HELPDESK_FIELD, &config);
     // Change only one part if possible: the whole configuration of a large realm exceeds the size limit of a change.
     let change = if helpdesk == config.helpdesk {
         ConfigChange::SetAdministrators(administrators)
@@ -161,11 +168,14 @@ pub(super) async fn save(context: AdminContext, Checked(form): Checked) -> Resul
     } else {
         ConfigChange::Replace(Box::new(RealmConfig { administrators, helpdesk, ..(*config).clone() }))
     };
-    let first = config.user_connections().next().map(|connection| format!("{FULL}.{}", connection.id));
-    let edit = Edit::new(&mut fields, change)?.merging();
-    let located = |problem: Problem| {
-        let is_of_all = problem.field == FULL;
-        Problem { field: first.clone().filter(|_| is_of_all).unwrap_or(problem.field), ..problem }
+    let first = config
+        .user_connections()
+        .next()
+        .map(|connection| format!("{ADMINISTRATORS_FIELD}.{}", connection.id));
+    let edit = SubmittedEdit::new(&mut fields, change)?.merging();
+    let located = |problem: ConfigProblem| {
+        let is_of_all = problem.field == ADMINISTRATORS_FIELD;
+        ConfigProblem { field: first.clone().filter(|_| is_of_all).unwrap_or(problem.field), ..problem }
     };
     editor(&config)
         .save(&context, &fields, edit, |problems| problems.into_iter().map(located).collect())

@@ -4,30 +4,30 @@
 
 use super::context::AdminContext;
 use crate::page_error::PageError;
-use crate::view::{Page, render};
+use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::extract::Query;
 use axum::response::Response;
 use passquorum_domain::config::RealmConfig;
 use passquorum_sites_engine::app::script_runs::{ScriptOutcome, ScriptRun};
 use passquorum_sites_engine::locale::text;
-use passquorum_sites_engine::staff::permission::{Permission, Rights};
+use passquorum_sites_engine::staff::permission::{AdminRights, Permission};
 use serde::Deserialize;
 
-const PART: &str = "/admin/scripts";
+const PAGE_PATH: &str = "/admin/scripts";
 
 #[derive(Template)]
 #[template(path = "admin/scripts.html")]
 struct ScriptsPage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
     wanted: RunFilter,
     /// The other nodes that run scripts, each with its URL for this page.
     others: Vec<(String, String)>,
-    rows: Vec<Row>,
+    rows: Vec<ScriptRunRow>,
 }
 
-struct Row {
+struct ScriptRunRow {
     at: String,
     policy: String,
     /// The workflow's name, and the URL of the page that edits it.
@@ -47,7 +47,7 @@ pub(super) struct RunFilter {
 }
 
 /// Uses the present configuration, in which the workflow may have been renamed or removed since the run.
-fn row(run: ScriptRun, config: Option<&RealmConfig>, rights: &Rights) -> Row {
+fn row(run: ScriptRun, config: Option<&RealmConfig>, rights: &AdminRights) -> ScriptRunRow {
     let policy = config.and_then(|config| config.policy(run.place.policy));
     let workflow = policy.zip(run.place.workflow).and_then(|(policy, id)| {
         let at = format!("/admin/policies/{}", policy.id);
@@ -58,7 +58,7 @@ fn row(run: ScriptRun, config: Option<&RealmConfig>, rights: &Rights) -> Row {
     });
     let policy = policy.map_or("A removed policy", |policy| &policy.name).to_owned();
     let is_open = rights.are_full() || !run.place.is_private;
-    Row { at: text::utc(run.at), policy, workflow, run, is_open }
+    ScriptRunRow { at: text::utc(run.at), policy, workflow, run, is_open }
 }
 
 /// The page, latest first.
@@ -69,7 +69,7 @@ pub(super) async fn page(
     let is_of_an_id = |c: &char| c.is_ascii_hexdigit() || *c == '-';
     wanted.request = wanted.request.to_ascii_lowercase().chars().filter(is_of_an_id).collect();
     let runs = context.app.script_runs.latest(|run| {
-        context.rights.permit(Permission::SeePolicy, Some(run.place.policy))
+        context.rights.permit(Permission::ViewPolicy, Some(run.place.policy))
             && (wanted.failed.is_none() || run.has_failed())
             && run.place.request.to_string().starts_with(&wanted.request)
     });
@@ -80,10 +80,10 @@ pub(super) async fn page(
         .filter(|node| node.is_active() && node.role.holds_keys() && node.id != here)
         .map(|node| {
             let site = node.site_url.trim_end_matches('/');
-            (node.name.clone(), format!("{site}{PART}?request={}", wanted.request))
+            (node.name.clone(), format!("{site}{PAGE_PATH}?request={}", wanted.request))
         })
         .collect();
     let config = state.config().map(|config| &**config);
     let rows = runs.into_iter().map(|run| row(run, config, &context.rights)).collect();
-    render(&ScriptsPage { page: context.page("Scripts")?, part: PART, wanted, others, rows })
+    render(&ScriptsPage { page: context.page("Scripts")?, part: PAGE_PATH, wanted, others, rows })
 }

@@ -3,15 +3,15 @@
 
 use super::context::AdminContext;
 use super::directory::connections;
-use super::form::edit::Editor;
+use super::form::edit::EditForm;
 use super::form::inputs::element_id;
-use super::form::translations::Languages;
-use super::general::looks;
-use super::mail::mail_texts;
+use super::form::translations::TranslationLanguages;
+use super::general::branding;
+use super::mail::email_texts;
 use super::policy::questions;
 use super::{designer, factors, general, mail, policy, roles, webhooks};
 use crate::page_error::PageError;
-use crate::view::{Page, render};
+use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::extract::OriginalUri;
 use axum::response::Response;
@@ -19,27 +19,27 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_sites_engine::activity;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 use passquorum_text::unaccented;
 
 /// The most results that the page shows.
 const MAX_RESULTS: usize = 50;
 /// A query is cut to this many characters.
-const LONGEST: usize = 100;
+const MAX_QUERY_LEN: usize = 100;
 
 #[derive(Template)]
 #[template(path = "admin/search.html")]
-struct SearchPage {
-    page: Page,
+struct SettingSearchPage {
+    page: PageLayout,
     part: &'static str,
     query: String,
-    found: Vec<Setting>,
+    found: Vec<SettingRow>,
     /// The number of results that are not shown.
     more: usize,
 }
 
 /// One setting of one form.
-struct Setting {
+struct SettingRow {
     /// The page, and the field on it.
     link: String,
     form: String,
@@ -83,7 +83,7 @@ fn meanings(word: &str) -> Vec<String> {
     std::iter::once(word.as_str()).chain(meant).map(spaced).collect()
 }
 
-impl Setting {
+impl SettingRow {
     /// How badly it fits, or `None` if a word is missing. Whole words come before parts of words. Among either, the
     /// label comes first, then the place of the setting, then its description.
     fn rank(&self, words: &[Vec<String>]) -> Option<usize> {
@@ -98,11 +98,11 @@ impl Setting {
 }
 
 /// The activities that a policy's workflows could have. Settings of an unused activity are on no form.
-fn activities(policy: &ManagementPolicy) -> impl Iterator<Item = Setting> {
-    let link = format!("{}/{}/workflows", policy::PART, policy.id);
+fn activities(policy: &ManagementPolicy) -> impl Iterator<Item = SettingRow> {
+    let link = format!("{}/{}/workflows", policy::PAGE_PATH, policy.id);
     let form = format!("Workflows of {}", policy.name);
     let kinds: Vec<_> = activity::kinds().iter().map(activity::kind).collect();
-    kinds.into_iter().map(move |kind| Setting {
+    kinds.into_iter().map(move |kind| SettingRow {
         link: link.clone(),
         form: form.clone(),
         section: "Activities to add".to_owned(),
@@ -113,14 +113,14 @@ fn activities(policy: &ManagementPolicy) -> impl Iterator<Item = Setting> {
 }
 
 /// Every form that edits the configuration. The search shows those that its reader may see.
-fn editors(config: &RealmConfig, app: &App) -> Vec<Editor> {
-    let languages = &Languages::of(app);
+fn editors(config: &RealmConfig, app: &App) -> Vec<EditForm> {
+    let languages = &TranslationLanguages::of(app);
     let mut editors = vec![
         general::editor(config),
-        looks::editor(config),
+        branding::editor(config),
         super::languages::editor(config, app),
         mail::editor(config),
-        mail_texts::editor(),
+        email_texts::editor(),
         webhooks::editor(config),
         roles::editor(config),
         super::reports::settings::editor(config),
@@ -137,11 +137,11 @@ fn editors(config: &RealmConfig, app: &App) -> Vec<Editor> {
     editors
 }
 
-fn settings(editor: Editor) -> Vec<Setting> {
-    let Editor { title, action, sections, .. } = editor;
+fn settings(editor: EditForm) -> Vec<SettingRow> {
+    let EditForm { title, action, sections, .. } = editor;
     let mut settings = Vec::new();
     for section in sections {
-        settings.extend(section.inputs.into_iter().map(|input| Setting {
+        settings.extend(section.inputs.into_iter().map(|input| SettingRow {
             link: format!("{action}#{}", element_id(&input.name)),
             form: title.clone(),
             section: section.title.clone(),
@@ -158,8 +158,8 @@ pub(super) async fn page(
     context: AdminContext,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
-    let asked = Form::parse(uri.query().unwrap_or("").as_bytes())?;
-    let query: String = asked.text("q").unwrap_or("").trim().chars().take(LONGEST).collect();
+    let asked = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
+    let query: String = asked.text("q").unwrap_or("").trim().chars().take(MAX_QUERY_LEN).collect();
     let words: Vec<_> = query.split_whitespace().map(meanings).collect();
     let page = context.page("Find a setting")?;
     let mut found = Vec::new();
@@ -173,5 +173,5 @@ pub(super) async fn page(
     }
     let more = found.len().saturating_sub(MAX_RESULTS);
     let found = found.into_iter().take(MAX_RESULTS).map(|(_, setting)| setting).collect();
-    render(&SearchPage { page, part: "/admin/search", query, found, more })
+    render(&SettingSearchPage { page, part: "/admin/search", query, found, more })
 }

@@ -8,37 +8,37 @@ pub(super) mod finish;
 mod forms;
 
 use super::form::confirm;
-use super::form::fields::{Fields, refill};
-use super::form::inputs::{Section, element_id, mark};
+use super::form::fields::{FormReader, refill};
+use super::form::inputs::{FormSection, element_id, mark};
 use super::form::lookup;
-use super::form::lookup::Suggestion;
-use super::form::upload::Upload;
-use crate::extract::{Checked, Visit, cookies};
+use super::form::lookup::LookupSuggestion;
+use super::form::upload::MultipartForm;
+use crate::extract::{CsrfCheckedForm, RequestContext, cookies};
 use crate::page_error::PageError;
-use crate::view::{Page, go_to, render_as};
+use crate::view::{PageLayout, go_to, render_as};
 use askama::Template;
 use axum::Json;
 use axum::extract::{OriginalUri, State};
 use axum::response::{IntoResponse, Response};
-use findings::Found;
+use findings::SetupFinding;
 use http::{StatusCode, header};
-use passquorum_domain::config::{Problem, RealmConfig};
+use passquorum_domain::config::{ConfigProblem, RealmConfig};
 use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::state::audit::{Actor, Site};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::configuration::editing::{Draft, Edit, EditRefusal, Passwords};
-use passquorum_sites_engine::configuration::setup::{self, PATH};
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, EditError, PasswordOrigin};
+use passquorum_sites_engine::configuration::setup::{self, SETUP_PATH};
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::staff::sign_in;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 use passquorum_sites_engine::visitor::session::SealedCookie;
 use std::sync::Arc;
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Step {
+enum SetupStep {
     Organisation,
     Domain,
     Users,
@@ -48,7 +48,7 @@ enum Step {
     Finish,
 }
 
-impl Step {
+impl SetupStep {
     const ALL: [Self; 6] =
         [Self::Organisation, Self::Domain, Self::Users, Self::Rights, Self::Administrators, Self::Finish];
 
@@ -64,7 +64,7 @@ impl Step {
     }
 
     fn address(self) -> String {
-        format!("{PATH}?step={}", self.name())
+        format!("{SETUP_PATH}?step={}", self.name())
     }
 
     fn before(self) -> Option<Self> {
@@ -76,7 +76,7 @@ impl Step {
     }
 
     /// The step that a form or an address names, if the steps before it are done. Otherwise the first that is not.
-    fn wanted(form: &Form, config: &RealmConfig) -> Self {
+    fn wanted(form: &FormData, config: &RealmConfig) -> Self {
         let (next, furthest) = match (config.user_connections().next().is_none(), config.policies.is_empty())
         {
             (true, _) => (Self::Domain, Self::Domain),
@@ -91,41 +91,41 @@ impl Step {
 #[derive(Template)]
 #[template(path = "admin/setup.html")]
 struct SetupPage {
-    page: Page,
-    step: Step,
+    page: PageLayout,
+    step: SetupStep,
     /// The key of the link, until its form is sent.
     key: Option<String>,
-    found: Vec<Found>,
-    sections: Vec<Section>,
+    found: Vec<SetupFinding>,
+    sections: Vec<FormSection>,
     /// Problems with the ids of their inputs.
     problems: Vec<(String, String)>,
     /// Whether it asks only for the name of the domain.
     discovers: bool,
-    /// The value of [`discovery::PRESENTED`].
+    /// The value of [`discovery::CA_SOURCE_FIELD`].
     presented: String,
     kind: DirectoryKind,
 }
 
 /// A request that may set the realm up.
-struct Admitted {
+struct SetupContext {
     app: App,
-    visit: Visit,
-    state: Arc<passquorum_domain::state::State>,
+    visit: RequestContext,
+    state: Arc<passquorum_domain::state::RealmState>,
     config: Arc<RealmConfig>,
-    step: Step,
+    step: SetupStep,
     key: Option<String>,
     /// Whether the step *Domain* is in its first half.
     discovers: bool,
 }
 
-impl Admitted {
-    async fn of(app: App, visit: Visit, form: &Form) -> Result<Self, Failure> {
+impl SetupContext {
+    async fn of(app: App, visit: RequestContext, form: &FormData) -> Result<Self, AppError> {
         let state = app.ports.current().await?;
         let config = state.config().cloned().ok_or(Rejection::NoRealm)?;
         let held = cookies::value(&visit.cookies, SealedCookie::Setup.name());
         if held.is_some_and(|held| setup::continues(&app.ports, &state, visit.browser, held)) {
-            let step = Step::wanted(form, &config);
-            let discovers = step == Step::Domain
+            let step = SetupStep::wanted(form, &config);
+            let discovers = step == SetupStep::Domain
                 && config.user_connections().next().is_none()
                 && form.text("servers").is_none();
             return Ok(Self { step, key: None, discovers, app, visit, state, config });
@@ -136,10 +136,10 @@ impl Admitted {
             } else {
                 "The set-up is over. Administrators sign in on the Admin site."
             };
-            return Err(Failure::new(ErrorCode::NotFound).saying(why));
+            return Err(AppError::new(ErrorCode::NotFound).saying(why));
         };
         Ok(Self {
-            step: Step::Organisation,
+            step: SetupStep::Organisation,
             key: Some(key.to_owned()),
             discovers: false,
             app,
@@ -149,13 +149,13 @@ impl Admitted {
         })
     }
 
-    async fn page(self, sent: Option<(&Fields, Vec<Problem>)>) -> Result<Response, PageError> {
+    async fn page(self, sent: Option<(&FormReader, Vec<ConfigProblem>)>) -> Result<Response, PageError> {
         let Self { app, visit, config, step, key, discovers, .. } = self;
         let kind = forms::kind(&config, sent.as_ref().map(|(fields, _)| *fields));
         let mut sections =
             if discovers { discovery::sections() } else { forms::sections(step, &config, kind) };
         let presented =
-            sent.as_ref().map(|(fields, _)| fields.text(discovery::PRESENTED)).unwrap_or_default();
+            sent.as_ref().map(|(fields, _)| fields.text(discovery::CA_SOURCE_FIELD)).unwrap_or_default();
         let (status, problems) = match sent {
             None => (StatusCode::OK, Vec::new()),
             Some((fields, problems)) => {
@@ -170,12 +170,12 @@ impl Admitted {
             }
         };
         let inputs = || sections.iter().flat_map(|section| &section.inputs);
-        let listed = |problem: Problem| match inputs().find(|input| input.name == problem.field) {
+        let listed = |problem: ConfigProblem| match inputs().find(|input| input.name == problem.field) {
             Some(input) => (element_id(&input.name), format!("{}: {}", input.label, problem.message)),
             None => (String::new(), problem.message),
         };
         let problems = problems.into_iter().map(listed).collect();
-        let page = Page::new(&app, &visit, Site::Admin, "Set up")?;
+        let page = PageLayout::new(&app, &visit, Site::Admin, "Set up")?;
         let found = findings::before(step, &app.ports, &config).await;
         render_as(
             status,
@@ -187,27 +187,27 @@ impl Admitted {
 /// Opening the link uses nothing up, since mail scanners and chat programs open links too.
 pub(super) async fn show(
     State(app): State<App>,
-    visit: Visit,
+    visit: RequestContext,
     OriginalUri(uri): OriginalUri,
 ) -> Result<Response, PageError> {
-    let asked = Form::parse(uri.query().unwrap_or("").as_bytes())?;
-    Admitted::of(app, visit, &asked).await?.page(None).await
+    let asked = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
+    SetupContext::of(app, visit, &asked).await?.page(None).await
 }
 
 pub(super) async fn submit(
     State(app): State<App>,
-    visit: Visit,
-    Upload(form): Upload,
+    visit: RequestContext,
+    MultipartForm(form): MultipartForm,
 ) -> Result<Response, PageError> {
-    let admitted = Admitted::of(app, visit, &form).await?;
-    let Admitted { app, visit, state, config, step, key, discovers } = &admitted;
+    let admitted = SetupContext::of(app, visit, &form).await?;
+    let SetupContext { app, visit, state, config, step, key, discovers } = &admitted;
     let mut fields = confirm::opened(&app.ports, visit.browser, form);
     if *discovers {
         discovery::fill(&app.ports, &mut fields).await;
-        return form_again(Admitted { discovers: !fields.is_readable(), ..admitted }, fields, Vec::new())
+        return form_again(SetupContext { discovers: !fields.is_readable(), ..admitted }, fields, Vec::new())
             .await;
     }
-    if *step == Step::Rights {
+    if *step == SetupStep::Rights {
         return match changes::script(config, &mut fields) {
             Some((name, script)) => {
                 let name = format!("attachment; filename=\"{name}\"");
@@ -231,9 +231,11 @@ pub(super) async fn submit(
     };
     let first = changes::first_administrator(&app.ports, config, &fields).await?;
     let note = format!("Set-up, {}, from {}", step.name(), visit.source);
-    match commit(&app.ports, Edit::new(config.revision, change, Passwords::SealedHere), &note).await {
-        Ok(()) if *step == Step::Administrators => {
-            let mut response = go_to("/admin/sign-in", cookies::set_return(finish::PATH));
+    match commit(&app.ports, ConfigEdit::new(config.revision, change, PasswordOrigin::SealedHere), &note)
+        .await
+    {
+        Ok(()) if *step == SetupStep::Administrators => {
+            let mut response = go_to("/admin/sign-in", cookies::set_return(finish::PAGE_PATH));
             let cookie = match first {
                 Some(subject) => cookies::set_sealed(
                     SealedCookie::Setup,
@@ -252,35 +254,41 @@ pub(super) async fn submit(
                 session.map(|sealed| cookies::set_sealed(SealedCookie::Setup, sealed)),
             ))
         }
-        Err(EditRefusal::Invalid(problems)) => form_again(admitted, fields, forms::located(problems)).await,
-        Err(EditRefusal::Stale(_)) => Err(Failure::new(ErrorCode::StaleRevision).again(PATH).into()),
-        Err(EditRefusal::Level { .. }) => Err(Failure::new(ErrorCode::UpgradeUnfinished).into()),
-        Err(EditRefusal::NoRealm) => Err(Failure::internal("a realm with a configuration is gone").into()),
-        Err(EditRefusal::Failed(failure)) => Err(failure.into()),
+        Err(EditError::Invalid(problems)) => form_again(admitted, fields, forms::located(problems)).await,
+        Err(EditError::Stale(_)) => Err(AppError::new(ErrorCode::StaleRevision).again(SETUP_PATH).into()),
+        Err(EditError::LevelTooLow { .. }) => Err(AppError::new(ErrorCode::UpgradeUnfinished).into()),
+        Err(EditError::NoRealm) => Err(AppError::internal("a realm with a configuration is gone").into()),
+        Err(EditError::Failed(failure)) => Err(failure.into()),
     }
 }
 
 /// Suggests groups and OUs to the browser that has used the link.
 pub(super) async fn suggest(
     State(app): State<App>,
-    visit: Visit,
-    Checked(form): Checked,
-) -> Result<Json<Vec<Suggestion>>, PageError> {
-    let admitted = Admitted::of(app, visit, &Form::default()).await?;
+    visit: RequestContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Json<Vec<LookupSuggestion>>, PageError> {
+    let admitted = SetupContext::of(app, visit, &FormData::default()).await?;
     lookup::suggest_among(&admitted.app.ports, &["group", "OU"], &form).await
 }
 
 /// The form with what was entered, and with its problems if it has any.
 async fn form_again(
-    admitted: Admitted,
-    mut fields: Fields,
-    more: Vec<Problem>,
+    admitted: SetupContext,
+    mut fields: FormReader,
+    more: Vec<ConfigProblem>,
 ) -> Result<Response, PageError> {
     let problems = [fields.take_problems(), more].concat();
     admitted.page(Some((&fields, problems))).await
 }
 
 /// The edit names the revision that admitted the visitor, so it fails if the set-up has ended meanwhile.
-async fn commit(ports: &Ports, edit: Edit, note: &str) -> Result<(), EditRefusal> {
-    Draft::of(ports, edit).await?.judge(ports).await?.commit(ports, Actor::Anonymous, note).await.map(drop)
+async fn commit(ports: &Ports, edit: ConfigEdit, note: &str) -> Result<(), EditError> {
+    DraftEdit::of(ports, edit)
+        .await?
+        .judge(ports)
+        .await?
+        .commit(ports, Actor::Anonymous, note)
+        .await
+        .map(drop)
 }

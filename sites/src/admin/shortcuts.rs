@@ -1,20 +1,20 @@
 //! The menu *Shortcuts*: the commonest jobs of an administrator, each with the field where it is done.
 
-use crate::view::navigation::Shortcut;
+use crate::view::navigation::ShortcutLink;
 use passquorum_domain::config::RealmConfig;
-use passquorum_sites_engine::staff::permission::Rights;
+use passquorum_sites_engine::staff::permission::AdminRights;
 
 /// The ids of the boxes that a link may tick in a form. Links from anywhere reach the site, so there are no more than these.
-pub(super) const HELPDESK_RESETS: &str = "f-helpdesk-tasks-reset-password";
-pub(super) const TEST_MAIL: &str = "f-test";
+pub(super) const HELPDESK_RESET_CHECKBOX: &str = "f-helpdesk-tasks-reset-password";
+pub(super) const TEST_EMAIL_CHECKBOX: &str = "f-test";
 
-pub(super) fn of(config: &RealmConfig, rights: &Rights) -> Vec<Shortcut> {
+pub(super) fn of(config: &RealmConfig, rights: &AdminRights) -> Vec<ShortcutLink> {
     // With several policies the administrator has to choose one first.
     let in_policy = |rest: &str| match config.policies.as_slice() {
         [only] => format!("/admin/policies/{}{rest}", only.id),
         _ => "/admin/policies".to_owned(),
     };
-    let link = |group, address, label| Shortcut { group, address, label };
+    let link = |group, address, label| ShortcutLink { group, address, label };
     let report = |name: &str, label| link("Find out", format!("/admin/reports/show?report={name}"), label);
     let mut links = vec![
         link("Find out", "/admin/users".to_owned(), "Why a user cannot reset"),
@@ -29,7 +29,10 @@ pub(super) fn of(config: &RealmConfig, rights: &Rights) -> Vec<Shortcut> {
     links.extend([
         policy("#f-length-min", "Set the minimum password length"),
         policy("#f-methods-offered-app", "Choose how users prove who they are"),
-        policy(&format!("?tick={HELPDESK_RESETS}#{HELPDESK_RESETS}"), "Let the helpdesk reset passwords"),
+        policy(
+            &format!("?tick={HELPDESK_RESET_CHECKBOX}#{HELPDESK_RESET_CHECKBOX}"),
+            "Let the helpdesk reset passwords",
+        ),
     ]);
     if config.policies.iter().any(|policy| policy.uses_questions()) {
         links.push(policy("/questions#f-text", "Add a security question"));
@@ -41,7 +44,7 @@ pub(super) fn of(config: &RealmConfig, rights: &Rights) -> Vec<Shortcut> {
         link("Set up", format!("/admin/roles#f-administrators-{domain}"), "Give a group a role"),
         link(
             "Set up",
-            format!("/admin/mail?tick={TEST_MAIL}#f-general-mail-sender"),
+            format!("/admin/mail?tick={TEST_EMAIL_CHECKBOX}#f-general-mail-sender"),
             "Set up and test email",
         ),
         link("Set up", "/admin/looks#f-general-looks-logo".to_owned(), "Change the logo"),

@@ -2,10 +2,10 @@
 //! shows the same. An administrator can start a task at once from any node.
 
 use super::context::AdminContext;
-use super::form::edit::Notice;
-use crate::extract::Checked;
+use super::form::edit::PageNotice;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render};
+use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::extract::Query;
 use axum::response::{IntoResponse, Redirect, Response};
@@ -15,14 +15,14 @@ use passquorum_sites_engine::daily_tasks::{self, TaskOverview};
 use passquorum_sites_engine::locale::text;
 use serde::Deserialize;
 
-const PART: &str = "/admin/tasks";
+const PAGE_PATH: &str = "/admin/tasks";
 
 #[derive(Template)]
 #[template(path = "admin/tasks.html")]
 struct TasksPage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
+    notice: PageNotice,
     overview: TaskOverview,
     sends_mail: bool,
 }
@@ -72,21 +72,24 @@ pub(super) async fn page(
     let state = context.app.ports.current().await?;
     let config = context.config().await?;
     let notice = match query.asked {
-        Some(_) => Notice::Good(
+        Some(_) => PageNotice::Success(
             "The task starts within a minute or two. If it is already running, it starts after that run."
                 .to_owned(),
         ),
-        None => Notice::None,
+        None => PageNotice::None,
     };
     let overview = TaskOverview::of(&state, &config, context.app.ports.now());
     let sends_mail = config.general.mail.is_some();
-    render(&TasksPage { page: context.page("Tasks")?, part: PART, notice, overview, sends_mail })
+    render(&TasksPage { page: context.page("Tasks")?, part: PAGE_PATH, notice, overview, sends_mail })
 }
 
 /// Requests that a task runs at once.
-pub(super) async fn run(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+pub(super) async fn run(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
     let domain = form.text("domain").filter(|domain| !domain.is_empty());
     let task = form.text("task").unwrap_or("");
     daily_tasks::ask(&context.app.ports, &context.staff.actor(), task, domain).await?;
-    Ok(Redirect::to(&format!("{PART}?asked=yes")).into_response())
+    Ok(Redirect::to(&format!("{PAGE_PATH}?asked=yes")).into_response())
 }

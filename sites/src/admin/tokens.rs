@@ -4,14 +4,14 @@
 //! Invariant: no token created here gives access to the realm's keys. A domain password must never be enough to reach
 //! them.
 
-pub(crate) mod token_register;
+pub(crate) mod token_list;
 
 use super::context::AdminContext;
-use super::form::edit::Notice;
-use super::form::fields::Fields;
-use crate::extract::Checked;
+use super::form::edit::PageNotice;
+use super::form::fields::FormReader;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render_as};
+use crate::view::{PageLayout, render_as};
 use askama::Template;
 use axum::extract::{Path, Query};
 use axum::response::{IntoResponse, Redirect, Response};
@@ -21,24 +21,24 @@ use passquorum_domain::state::token::{ApiScope, ApiToken};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId};
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::failure::problems::Problems;
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::locale::text;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 use serde::Deserialize;
 use std::collections::BTreeSet;
-use token_register::{ApiEntry, JoinEntry};
+use token_list::{ApiTokenView, JoinTokenView};
 use uuid::Uuid;
 
-pub(super) const PART: &str = "/admin/tokens";
+pub(super) const PAGE_PATH: &str = "/admin/tokens";
 
 /// The default lifetime, in days.
-const PROPOSED: u64 = 90;
+const DEFAULT_TTL_DAYS: u64 = 90;
 /// The maximum lifetime, in days.
-const LONGEST: u64 = 3650;
+const MAX_TTL_DAYS: u64 = 3650;
 
 /// The scopes that this page offers, with their descriptions.
-const SCOPES: [(ApiScope, &str); 8] = [
+const SCOPE_OPTIONS: [(ApiScope, &str); 8] = [
     (ApiScope::Read, "See the status, the configuration and the audit."),
     (ApiScope::Labels, "Read and write labels."),
     (ApiScope::Config, "Change the configuration, including the administrators of the realm."),
@@ -55,15 +55,15 @@ const SCOPES: [(ApiScope, &str); 8] = [
 #[derive(Template)]
 #[template(path = "admin/tokens.html")]
 struct TokensPage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
-    problems: Problems,
+    notice: PageNotice,
+    problems: FieldErrors,
     /// The text of a token that was just made.
     made: Option<String>,
     wanted: TokenForm,
-    api: Vec<ApiEntry>,
-    join: Vec<JoinEntry>,
+    api: Vec<ApiTokenView>,
+    join: Vec<JoinTokenView>,
     now: Timestamp,
 }
 
@@ -76,8 +76,8 @@ impl TokensPage {
         *end <= self.now
     }
 
-    fn scopes(&self) -> [(ApiScope, &'static str); SCOPES.len()] {
-        SCOPES
+    fn scopes(&self) -> [(ApiScope, &'static str); SCOPE_OPTIONS.len()] {
+        SCOPE_OPTIONS
     }
 
     fn names(&self, scopes: &BTreeSet<ApiScope>) -> String {
@@ -94,22 +94,22 @@ struct TokenForm {
 
 impl Default for TokenForm {
     fn default() -> Self {
-        Self { name: String::new(), scopes: BTreeSet::new(), days: PROPOSED.to_string() }
+        Self { name: String::new(), scopes: BTreeSet::new(), days: DEFAULT_TTL_DAYS.to_string() }
     }
 }
 
 impl TokenForm {
-    fn read(form: Form) -> Self {
-        let fields = Fields::new(form);
+    fn read(form: FormData) -> Self {
+        let fields = FormReader::new(form);
         let is_ticked = |scope: &ApiScope| fields.is_checked(&format!("scope.{}", scope.name()));
-        let scopes = SCOPES.into_iter().map(|(scope, _)| scope).filter(is_ticked).collect();
+        let scopes = SCOPE_OPTIONS.into_iter().map(|(scope, _)| scope).filter(is_ticked).collect();
         Self { name: fields.text("token-name"), scopes, days: fields.text("days") }
     }
 
     /// Returns the token's lifetime, or all problems of the form. The name must be unique, so that a form that is sent
     /// twice creates only one token.
-    fn check(&self, present: &[ApiEntry]) -> Result<Option<Span>, Problems> {
-        let mut problems = Problems::default();
+    fn check(&self, present: &[ApiTokenView]) -> Result<Option<Span>, FieldErrors> {
+        let mut problems = FieldErrors::default();
         if !ApiToken::takes_name(&self.name) {
             problems.add("token-name", "Name: use 1 to 100 characters.");
         } else if present.iter().any(|token| token.name == self.name) {
@@ -121,11 +121,11 @@ impl TokenForm {
         if self.scopes.is_empty() {
             problems.add("scope-read", "Choose what the token may do.");
         }
-        let days = self.days.parse().ok().filter(|days| (1..=LONGEST).contains(days));
+        let days = self.days.parse().ok().filter(|days| (1..=MAX_TTL_DAYS).contains(days));
         if days.is_none() && !self.days.is_empty() {
             problems.add(
                 "days",
-                format!("Days: use 1 to {LONGEST}. Leave empty for a token that never expires."),
+                format!("Days: use 1 to {MAX_TTL_DAYS}. Leave empty for a token that never expires."),
             );
         }
         if problems.is_empty() { Ok(days.map(|days| Span::hours(24 * days))) } else { Err(problems) }
@@ -142,56 +142,65 @@ pub(super) async fn list(
     context: AdminContext,
     Query(done): Query<RevokedQuery>,
 ) -> Result<Response, PageError> {
-    let told = |_| Notice::Good("The token is revoked.".to_owned());
-    show(&context, done.revoked.map_or(Notice::None, told), None, TokenForm::default(), Problems::default())
-        .await
+    let told = |_| PageNotice::Success("The token is revoked.".to_owned());
+    show(
+        &context,
+        done.revoked.map_or(PageNotice::None, told),
+        None,
+        TokenForm::default(),
+        FieldErrors::default(),
+    )
+    .await
 }
 
 async fn show(
     context: &AdminContext,
-    notice: Notice,
+    notice: PageNotice,
     made: Option<String>,
     wanted: TokenForm,
-    problems: Problems,
+    problems: FieldErrors,
 ) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let state = ports.current().await?;
-    let api = token_register::api_tokens(ports, &state);
-    let join = token_register::join_tokens(ports, &state);
+    let api = token_list::api_tokens(ports, &state);
+    let join = token_list::join_tokens(ports, &state);
     let status = if problems.is_empty() { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
     let page = context.page("Tokens")?;
     let now = ports.now();
-    render_as(status, &TokensPage { page, part: PART, notice, problems, made, wanted, api, join, now })
+    render_as(status, &TokensPage { page, part: PAGE_PATH, notice, problems, made, wanted, api, join, now })
 }
 
 /// Makes a token and shows it.
-pub(super) async fn create(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+pub(super) async fn create(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let wanted = TokenForm::read(form);
-    let present = token_register::api_tokens(ports, &*ports.current().await?);
+    let present = token_list::api_tokens(ports, &*ports.current().await?);
     let life = match wanted.check(&present) {
         Ok(life) => life,
-        Err(problems) => return show(&context, Notice::None, None, wanted, problems).await,
+        Err(problems) => return show(&context, PageNotice::None, None, wanted, problems).await,
     };
     let made =
         ports.admission.create_api_token(context.staff.actor(), &wanted.name, wanted.scopes, life).await;
-    let made = made.map_err(|error| Failure::new(error.code()).because(error))?;
-    show(&context, Notice::None, Some(made), TokenForm::default(), Problems::default()).await
+    let made = made.map_err(|error| AppError::new(error.code()).because(error))?;
+    show(&context, PageNotice::None, Some(made), TokenForm::default(), FieldErrors::default()).await
 }
 
 /// Revokes a token of either kind.
 pub(super) async fn revoke(
     context: AdminContext,
     Path(id): Path<String>,
-    _: Checked,
+    _: CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let id: Uuid = id.parse().map_err(|_| Failure::new(ErrorCode::NotFound))?;
+    let id: Uuid = id.parse().map_err(|_| AppError::new(ErrorCode::NotFound))?;
     let ports = &context.app.ports;
     let state = ports.current().await?;
     let (action, note) = match state.api_token(ApiTokenId(id)) {
-        Some(token) => (Action::RevokeApiToken(token.id), token_register::note_of(ports, token.id)?),
+        Some(token) => (Action::RevokeApiToken(token.id), token_list::note_of(ports, token.id)?),
         None => (Action::RevokeJoinToken(JoinTokenId(id)), None),
     };
     ports.commit_with(context.staff.actor(), action, note).await?;
-    Ok(Redirect::to(&format!("{PART}?revoked=yes")).into_response())
+    Ok(Redirect::to(&format!("{PAGE_PATH}?revoked=yes")).into_response())
 }

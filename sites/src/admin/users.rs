@@ -2,28 +2,28 @@
 //! the audit see the user's methods and history.
 
 use crate::admin::context::AdminContext;
-use crate::extract::Checked;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render_as};
+use crate::view::{PageLayout, render_as};
 use askama::Template;
 use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::directory::LoginName;
 use passquorum_sites_engine::helpdesk::history::{self, HistorySubject, UserHistory};
-use passquorum_sites_engine::helpdesk::person_status::LATEST;
+use passquorum_sites_engine::helpdesk::person_status::DEFAULT_HISTORY_ROWS;
 use passquorum_sites_engine::locale::{Message, text};
 use passquorum_sites_engine::methods::credentials::{self, CredentialSummary};
-use passquorum_sites_engine::profiles::explained::{self, Decided, PolicyExplanation};
+use passquorum_sites_engine::profiles::explanation::{self, ExplainedDecision, PolicyExplanation};
 use passquorum_sites_engine::profiles::reset_verdict::ResetObstacle;
 use passquorum_sites_engine::staff::permission::Permission;
 use passquorum_sites_engine::users::standing::claims;
 
-pub(super) const PART: &str = "/admin/users";
+pub(super) const PAGE_PATH: &str = "/admin/users";
 
 #[derive(Template)]
 #[template(path = "admin/user.html")]
-struct UserPage {
-    page: Page,
+struct AdminUserPage {
+    page: PageLayout,
     part: &'static str,
     name: String,
     answer: Option<Result<PolicyExplanation, Message>>,
@@ -31,7 +31,10 @@ struct UserPage {
 }
 
 /// The address and the label of the page that removes an obstacle.
-fn remedy(obstacle: Option<&ResetObstacle>, policies: &[Decided]) -> Option<(String, &'static str)> {
+fn remedy(
+    obstacle: Option<&ResetObstacle>,
+    policies: &[ExplainedDecision],
+) -> Option<(String, &'static str)> {
     let in_policy =
         |rest| Some(format!("/admin/policies/{}{rest}", policies.iter().find(|one| one.serves)?.id));
     Some(match obstacle? {
@@ -47,11 +50,11 @@ fn remedy(obstacle: Option<&ResetObstacle>, policies: &[Decided]) -> Option<(Str
     })
 }
 
-impl UserPage {
+impl AdminUserPage {
     fn blank(context: &AdminContext) -> Result<Self, PageError> {
         Ok(Self {
             page: context.page("Users")?,
-            part: PART,
+            part: PAGE_PATH,
             name: String::new(),
             answer: None,
             records: None,
@@ -60,37 +63,46 @@ impl UserPage {
 }
 
 pub(super) async fn start(context: AdminContext) -> Result<Response, PageError> {
-    render_as(StatusCode::OK, &UserPage::blank(&context)?)
+    render_as(StatusCode::OK, &AdminUserPage::blank(&context)?)
 }
 
 pub(super) async fn forget_claim(
     context: AdminContext,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     if let Ok(name) = LoginName::parse(form.text("name").unwrap_or("").trim()) {
         claims::forget(&context.app.ports, context.staff.actor(), &name).await?;
     }
-    find(context, Checked(form)).await
+    find(context, CsrfCheckedForm(form)).await
 }
 
 /// A POST, so that no user name appears in a URL.
-pub(super) async fn find(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+pub(super) async fn find(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let typed = form.text("name").unwrap_or("").trim();
-    let mut page =
-        UserPage { name: typed.chars().take(LoginName::MAX).collect(), ..UserPage::blank(&context)? };
+    let mut page = AdminUserPage {
+        name: typed.chars().take(LoginName::MAX_LEN).collect(),
+        ..AdminUserPage::blank(&context)?
+    };
     let Ok(name) = LoginName::parse(typed) else {
         page.answer = Some(Err(text::NAME_INVALID.into()));
         return render_as(StatusCode::UNPROCESSABLE_ENTITY, &page);
     };
-    let explanation = explained::explain(ports, &name).await?;
+    let explanation = explanation::explain(ports, &name).await?;
     if let PolicyExplanation::One { account, .. } = &explanation
-        && context.rights.permit(Permission::SeeAudit, None)
+        && context.rights.permit(Permission::ViewAudit, None)
     {
         let subject = account.subject;
         let display_name = account.record.display_name.as_str();
-        let events =
-            history::of_user(ports, HistorySubject { subject, display_name, threshold: None }, LATEST).await;
+        let events = history::of_user(
+            ports,
+            HistorySubject { subject, display_name, threshold: None },
+            DEFAULT_HISTORY_ROWS,
+        )
+        .await;
         page.records = Some((credentials::list(ports, &ports.consensus.local(), subject), events));
     }
     page.answer = Some(Ok(explanation));

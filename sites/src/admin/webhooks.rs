@@ -3,48 +3,48 @@
 //! The inputs of a webhook are named by its id, never by its index. So typed values stay with their webhook if another
 //! administrator changes the list meanwhile.
 
-mod trial;
+mod test_delivery;
 
 use super::context::AdminContext;
-use super::form::edit::{Edit, Editor, Notice};
-use super::form::fields::Fields;
-use super::form::inputs::{Control, Input, Section};
-use super::form::{confirm, described};
-use crate::extract::Checked;
+use super::form::edit::{EditForm, PageNotice, SubmittedEdit};
+use super::form::fields::FormReader;
+use super::form::inputs::{EditInput, FormSection, InputControl};
+use super::form::{confirm, setting_inputs};
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::extract::Query;
 use axum::extract::rejection::QueryRejection;
 use axum::response::Response;
 use passquorum_domain::authentication::secret::SecretError;
-use passquorum_domain::config::{ConfigChange, GeneralSettings, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, GeneralSettings, RealmConfig};
 use passquorum_domain::ports::fresh_uuid;
-use passquorum_domain::state::State;
-use passquorum_domain::state::webhook::WebhookStanding;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::webhook::WebhookStatus;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::WebhookId;
-use passquorum_domain::types::sealed::{Purpose, Sealed};
-use passquorum_domain::webhook::{NotAReceiverUrl, ReceiverUrl, SigningKey, Webhook};
-use passquorum_sites_engine::configuration::service_secrets::{ClearSecret, SecretEdit, fill_credential};
-use passquorum_sites_engine::configuration::settings::mail as settings;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
+use passquorum_domain::webhook::{ParseReceiverUrlError, ReceiverUrl, SigningKey, Webhook};
+use passquorum_sites_engine::configuration::service_secrets::{PlaintextSecret, SecretEdit, fill_credential};
+use passquorum_sites_engine::configuration::settings::email as settings;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::text;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
-pub(super) const PART: &str = "/admin/webhooks";
+pub(super) const PAGE_PATH: &str = "/admin/webhooks";
 
 /// The prefix of every webhook's path, in the configuration and in the form.
-const AT: &str = "general.webhooks[";
+const FIELD_PREFIX: &str = "general.webhooks[";
 
-const NEW: &str = "The service sends each audit record of the selected groups to this address. It starts with the record of this change. For a secret, press Generate a secret before you fill in the form.";
-const WITHOUT_CREDENTIAL: &str = "without_credential";
-const NO_MORE: &str = "Leave name and address empty for no webhook.";
+const NEW_WEBHOOK_NOTE: &str = "The service sends each audit record of the selected groups to this address. It starts with the record of this change. For a secret, press Generate a secret before you fill in the form.";
+const REMOVE_CREDENTIAL_FIELD: &str = "without_credential";
+const LEAVE_EMPTY_NOTE: &str = "Leave name and address empty for no webhook.";
 
 /// The name prefix of a webhook's inputs. `None` stands for a new webhook.
 fn place(webhook: Option<&Webhook>) -> String {
     let place = webhook.map_or_else(|| "new".to_owned(), |webhook| webhook.id.to_string());
-    format!("{AT}{place}]")
+    format!("{FIELD_PREFIX}{place}]")
 }
 
 fn field(webhook: Option<&Webhook>, name: &str) -> String {
@@ -57,20 +57,20 @@ fn places(webhooks: &[Webhook]) -> impl Iterator<Item = Option<&Webhook>> {
     webhooks.iter().map(Some).chain(free)
 }
 
-fn inputs(webhook: Option<&Webhook>) -> Vec<Input> {
+fn inputs(webhook: Option<&Webhook>) -> Vec<EditInput> {
     let at = place(webhook);
     let url = webhook.map_or("", |webhook| webhook.url.as_str()).to_owned();
-    let mut inputs = described::inputs(&at, settings::WEBHOOK, &webhook);
+    let mut inputs = setting_inputs::inputs(&at, settings::WEBHOOK_SETTINGS, &webhook);
     let own = [
-        described::own(&at, &settings::URL, Control::Line(url)).saying(NO_MORE),
-        described::own(&at, &settings::SECRET, Control::Secret(None)),
+        setting_inputs::own(&at, &settings::WEBHOOK_URL, InputControl::Line(url)).saying(LEAVE_EMPTY_NOTE),
+        setting_inputs::own(&at, &settings::SIGNING_SECRET, InputControl::Secret(None)),
     ];
     // The URL and the secret follow the name.
     inputs.splice(1..1, own);
-    inputs.push(described::own(&at, &settings::CREDENTIAL, Control::Secret(None)));
+    inputs.push(setting_inputs::own(&at, &settings::WEBHOOK_CREDENTIAL, InputControl::Secret(None)));
     if webhook.is_some_and(|webhook| webhook.credential.is_some()) {
-        inputs.push(Input::check(
-            field(webhook, WITHOUT_CREDENTIAL),
+        inputs.push(EditInput::check(
+            field(webhook, REMOVE_CREDENTIAL_FIELD),
             "Remove the stored header or client secret",
             "",
             false,
@@ -79,15 +79,15 @@ fn inputs(webhook: Option<&Webhook>) -> Vec<Input> {
     inputs
 }
 
-pub(super) fn editor(config: &RealmConfig) -> Editor {
+pub(super) fn editor(config: &RealmConfig) -> EditForm {
     let sections = places(&config.general.webhooks).map(|webhook| {
         let title = webhook.map_or("New webhook", |webhook| &webhook.name);
-        Section::new(title, NEW, inputs(webhook)).only_with(field(webhook, "url"))
+        FormSection::new(title, NEW_WEBHOOK_NOTE, inputs(webhook)).only_with(field(webhook, "url"))
     });
-    Editor {
+    EditForm {
         title: "Webhooks".to_owned(),
-        part: PART,
-        action: PART.to_owned(),
+        part: PAGE_PATH,
+        action: PAGE_PATH.to_owned(),
         sections: sections.collect(),
         related: Vec::new(),
         buttons: Vec::new(),
@@ -95,24 +95,24 @@ pub(super) fn editor(config: &RealmConfig) -> Editor {
 }
 
 /// The form, with the state of each webhook and the buttons.
-fn telling(state: &State, config: &RealmConfig) -> Editor {
+fn telling(state: &RealmState, config: &RealmConfig) -> EditForm {
     let mut notes: BTreeMap<_, _> =
         state.webhooks().map(|standing| (standing.webhook.id, told(&standing))).collect();
     let mut editor = editor(config);
-    let webhooks = (1..).zip(&config.general.webhooks).zip(trial::LABELS);
+    let webhooks = (1..).zip(&config.general.webhooks).zip(test_delivery::BUTTON_LABELS);
     for (section, ((number, webhook), label)) in editor.sections.iter_mut().zip(webhooks) {
         if let Some(note) = notes.remove(&webhook.id) {
             section.note = format!("Webhook {number}. {note}");
         }
         if state.level() >= FeatureLevel::SEVENTH {
-            editor.buttons.push((format!("{PART}?test={}", webhook.id), label, false));
+            editor.buttons.push((format!("{PAGE_PATH}?test={}", webhook.id), label, false));
         }
     }
-    editor.buttons.push((format!("{PART}?secret=true"), "Generate a secret", false));
+    editor.buttons.push((format!("{PAGE_PATH}?secret=true"), "Generate a secret", false));
     editor
 }
 
-fn told(WebhookStanding { progress, waiting, .. }: &WebhookStanding<'_>) -> String {
+fn told(WebhookStatus { progress, waiting, .. }: &WebhookStatus<'_>) -> String {
     let delivered = match progress.delivered_at {
         Some(at) => format!("The receiver last accepted a record on {}.", text::utc(at)),
         None => "The receiver has not accepted a record yet.".to_owned(),
@@ -131,12 +131,12 @@ fn told(WebhookStanding { progress, waiting, .. }: &WebhookStanding<'_>) -> Stri
 
 fn read_secret(
     context: &AdminContext,
-    fields: &mut Fields,
+    fields: &mut FormReader,
     name: &str,
     kept: &[Webhook],
     id: WebhookId,
     url: &ReceiverUrl,
-) -> Result<Option<Sealed>, Failure> {
+) -> Result<Option<Sealed>, AppError> {
     let typed = fields.raw(name);
     if typed.is_empty() || url.is_syslog() {
         let kept = Webhook::kept_secret(kept, id, url).cloned();
@@ -148,7 +148,7 @@ fn read_secret(
     match SigningKey::parse(typed) {
         Ok(key) => {
             let bound_to = Webhook::context(id, url);
-            Ok(Some(context.app.ports.vault.seal(Purpose::Webhook, &bound_to, key.as_bytes())?))
+            Ok(Some(context.app.ports.vault.seal(KeyPurpose::Webhook, &bound_to, key.as_bytes())?))
         }
         Err(error) => {
             fields.refuse(name, &error.to_string());
@@ -160,19 +160,20 @@ fn read_secret(
 /// Reads one slot of the form. Returns `None` if it is empty or invalid.
 fn read(
     context: &AdminContext,
-    fields: &mut Fields,
+    fields: &mut FormReader,
     present: Option<&Webhook>,
     kept: &[Webhook],
-) -> Result<Option<Webhook>, Failure> {
+) -> Result<Option<Webhook>, AppError> {
     let address = fields.text(&field(present, "url"));
     if address.is_empty() && fields.text(&field(present, "name")).is_empty() {
         return Ok(None);
     }
     let id = present
         .map_or_else(|| WebhookId(fresh_uuid(context.app.ports.entropy.as_ref())), |webhook| webhook.id);
-    let url = address.parse().map_err(|error: NotAReceiverUrl| error.to_string());
-    let url =
-        url.and_then(|url| Webhook::meant_url(kept, id, &url).ok_or_else(|| Webhook::NO_KEPT_URL.to_owned()));
+    let url = address.parse().map_err(|error: ParseReceiverUrlError| error.to_string());
+    let url = url.and_then(|url| {
+        Webhook::meant_url(kept, id, &url).ok_or_else(|| Webhook::NO_STORED_URL_MESSAGE.to_owned())
+    });
     let url = match url {
         Ok(url) => url,
         Err(why) => {
@@ -184,13 +185,16 @@ fn read(
         return Ok(present.cloned());
     };
     let before = present.cloned().unwrap_or_else(|| Webhook::new(id, String::new(), url.clone()));
-    let mut webhook =
-        Webhook { url, secret, ..described::read(fields, &place(present), settings::WEBHOOK, &before) };
-    let input = field(present, settings::CREDENTIAL.field);
-    let entered = match ClearSecret::parse(fields.raw(&input).to_owned()) {
-        Ok(clear) => Some(SecretEdit::Clear(clear)),
+    let mut webhook = Webhook {
+        url,
+        secret,
+        ..setting_inputs::read(fields, &place(present), settings::WEBHOOK_SETTINGS, &before)
+    };
+    let input = field(present, settings::WEBHOOK_CREDENTIAL.field);
+    let entered = match PlaintextSecret::parse(fields.raw(&input).to_owned()) {
+        Ok(clear) => Some(SecretEdit::Set(clear)),
         Err(SecretError::Empty) => {
-            fields.is_checked(&field(present, WITHOUT_CREDENTIAL)).then_some(SecretEdit::Removed)
+            fields.is_checked(&field(present, REMOVE_CREDENTIAL_FIELD)).then_some(SecretEdit::Remove)
         }
         Err(error) => {
             fields.refuse(&input, &error.to_string());
@@ -204,25 +208,25 @@ fn read(
 }
 
 /// Maps a problem of the configuration to its input. A problem with the selected events goes to their last checkbox.
-fn located(problem: Problem, webhooks: &[Webhook], kept: &[Webhook]) -> Problem {
-    let path = problem.field.strip_prefix(AT).and_then(|rest| rest.split_once("]."));
+fn located(problem: ConfigProblem, webhooks: &[Webhook], kept: &[Webhook]) -> ConfigProblem {
+    let path = problem.field.strip_prefix(FIELD_PREFIX).and_then(|rest| rest.split_once("]."));
     let found = path.and_then(|(index, name)| Some((webhooks.get(index.parse::<usize>().ok()?)?, name)));
     let Some((webhook, name)) = found else { return problem };
     let present = kept.iter().find(|kept| kept.id == webhook.id);
     let name = if name == "events" { "events.everything" } else { name };
     let field = field(present, name);
-    Problem { field, ..problem }
+    ConfigProblem { field, ..problem }
 }
 
 pub(super) async fn show(context: AdminContext) -> Result<Response, PageError> {
     let state = context.app.ports.current().await?;
     let config = context.config().await?;
-    telling(&state, &config).show(&context, config.revision, Notice::after(context.saved))
+    telling(&state, &config).show(&context, config.revision, PageNotice::after(context.saved))
 }
 
 /// The button beside the form that was pressed, if any.
 #[derive(Deserialize)]
-pub(super) struct Pressed {
+pub(super) struct WebhookActionQuery {
     test: Option<WebhookId>,
     #[serde(default)]
     secret: bool,
@@ -236,25 +240,25 @@ async fn make_secret(context: &AdminContext) -> Result<Response, PageError> {
     context.app.ports.entropy.fill(&mut random);
     let secret = SigningKey::text_of(&random);
     let mut editor = telling(&state, &config);
-    let typed = Fields::new(Form::from(vec![(field(None, "secret"), secret.as_str().to_owned())]));
+    let typed = FormReader::new(FormData::from(vec![(field(None, "secret"), secret.as_str().to_owned())]));
     confirm::seal(&context.app.ports, context.visit.browser, &mut editor.sections, &typed)?;
     let notice = format!(
         "Copy this secret to the receiver now; no page shows it again: {} A new webhook below uses it. For an existing \
          webhook, paste it into its field and save.",
         secret.as_str()
     );
-    editor.show(context, config.revision, Notice::Good(notice))
+    editor.show(context, config.revision, PageNotice::Success(notice))
 }
 
 pub(super) async fn save(
     context: AdminContext,
-    pressed: Result<Query<Pressed>, QueryRejection>,
-    Checked(form): Checked,
+    pressed: Result<Query<WebhookActionQuery>, QueryRejection>,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let Query(pressed) =
-        pressed.map_err(|_| Failure::bad_input("The URL does not refer to a button on this page."))?;
+        pressed.map_err(|_| AppError::bad_input("The URL does not refer to a button on this page."))?;
     if let Some(id) = pressed.test {
-        let notice = trial::run(&context, id).await?;
+        let notice = test_delivery::run(&context, id).await?;
         let state = context.app.ports.current().await?;
         let config = context.config().await?;
         return telling(&state, &config).show(&context, config.revision, notice);
@@ -272,7 +276,7 @@ pub(super) async fn save(
         webhooks.extend(read(&context, &mut fields, present, kept)?);
     }
     let general = GeneralSettings { webhooks: webhooks.clone(), ..config.general.clone() };
-    let edit = Edit::new(&mut fields, ConfigChange::SetGeneral(general))?;
+    let edit = SubmittedEdit::new(&mut fields, ConfigChange::SetGeneral(general))?;
     let locate = |problem| located(problem, &webhooks, kept);
     telling(&state, &config)
         .save(&context, &fields, edit, |problems| problems.into_iter().map(locate).collect())

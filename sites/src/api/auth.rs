@@ -9,8 +9,8 @@
 
 use super::lease::StateLease;
 use super::monitors::may_watch;
-use super::problem::ApiProblem;
-use super::{ApiAccess, Shared};
+use super::problem::ApiError;
+use super::{ApiAccess, ApiState};
 use crate::extract::source::{LocalOperator, PeerAddress, counted, marked, source_of};
 use axum::extract::Request;
 use axum::middleware::Next;
@@ -18,29 +18,30 @@ use axum::response::{IntoResponse, Response};
 use http::header::AUTHORIZATION;
 use http::{HeaderMap, Method};
 use passquorum_domain::ports::Consistency;
-use passquorum_domain::rate_limit::Limit;
-use passquorum_domain::state::State as Realm;
+use passquorum_domain::rate_limit::LimitKind;
+use passquorum_domain::state::RealmState as Realm;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::token::{ApiScope, TokenRecord};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ApiTokenId;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites_engine::app::source_limits::SourceLimits;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 
-const SOURCE_IS_FULL: &str = "too many requests from this network address are being answered at the moment";
-const UNKNOWN: &str = "the API token is unknown, expired or revoked";
-const WRONG_TOKENS: &str = "this network address sent too many wrong tokens within a minute";
+const TOO_MANY_REQUESTS_MESSAGE: &str =
+    "too many requests from this network address are being answered at the moment";
+const INVALID_TOKEN_MESSAGE: &str = "the API token is unknown, expired or revoked";
+const TOO_MANY_FAILURES_MESSAGE: &str = "this network address sent too many wrong tokens within a minute";
 
 /// The guard of one route.
-pub(super) struct Guard {
-    pub(super) ports: Shared,
+pub(super) struct ApiGuard {
+    pub(super) ports: ApiState,
     pub(super) sources: SourceLimits,
-    pub(super) uses: Uses,
+    pub(super) uses: TokenUseCache,
     pub(super) access: ApiAccess,
     /// None for a route that works without a quorum.
     pub(super) lease: Option<StateLease>,
@@ -48,12 +49,12 @@ pub(super) struct Guard {
 
 /// The tokens whose use this node has recorded recently.
 #[derive(Clone, Default)]
-pub(super) struct Uses(Arc<Mutex<BTreeMap<ApiTokenId, Timestamp>>>);
+pub(super) struct TokenUseCache(Arc<Mutex<BTreeMap<ApiTokenId, Timestamp>>>);
 
-impl Uses {
+impl TokenUseCache {
     /// Records in the realm that a token was used, unless that was done recently. The request does not wait for it, and a lost record
     /// does no harm.
-    fn note(&self, ports: &Shared, state: &Realm, token: ApiTokenId) {
+    fn note(&self, ports: &ApiState, state: &Realm, token: ApiTokenId) {
         let now = ports.now();
         let is_noted = state.api_token_record(token).is_some_and(|record| !record.is_stale(now));
         if is_noted || state.level() < FeatureLevel::SEVENTH || !self.is_due(token, now) {
@@ -70,7 +71,7 @@ impl Uses {
     /// Whether the use is due to be recorded. Marks it as recorded.
     fn is_due(&self, token: ApiTokenId, now: Timestamp) -> bool {
         let mut tried = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        tried.retain(|_, at| now.since(*at) < TokenRecord::USE_NOTED_EVERY);
+        tried.retain(|_, at| now.since(*at) < TokenRecord::USE_RECORD_INTERVAL);
         let is_due = !tried.contains_key(&token);
         tried.entry(token).or_insert(now);
         is_due
@@ -79,24 +80,24 @@ impl Uses {
 
 /// The authenticated caller, for the handler.
 #[derive(Debug, Clone)]
-pub(super) struct Caller {
+pub(super) struct ApiCaller {
     /// The actor for the audit.
     pub(super) actor: Actor,
     /// All scopes of the caller. A token that they create can have no others.
     pub(super) scopes: BTreeSet<ApiScope>,
 }
 
-fn too_many(detail: &str, limit: Limit) -> Response {
-    let wait = Some(if limit == Limit::WrongTokens { 60 } else { 1 });
-    let problem = ApiProblem { wait, ..ApiProblem::new(ErrorCode::TooManyRequests, detail) };
+fn too_many(detail: &str, limit: LimitKind) -> Response {
+    let wait = Some(if limit == LimitKind::WrongTokens { 60 } else { 1 });
+    let problem = ApiError { wait, ..ApiError::new(ErrorCode::TooManyRequests, detail) };
     marked(problem.into_response(), limit)
 }
 
-impl Guard {
+impl ApiGuard {
     /// Passes a request on to its route, or refuses it.
     pub(super) async fn pass(&self, mut request: Request, next: Next) -> Response {
         let Ok(entered) = self.sources.enter(counted(&request, self.sources.settings())) else {
-            return too_many(SOURCE_IS_FULL, Limit::SourceRequests);
+            return too_many(TOO_MANY_REQUESTS_MESSAGE, LimitKind::SourceRequests);
         };
         let sent_too_many = self.sources.sent_too_many(&entered, self.ports.clock.now());
         let local = request.extensions().get::<LocalOperator>().is_some();
@@ -111,8 +112,8 @@ impl Guard {
         let (response, wrong) =
             match self.admit(request.method(), request.headers(), local, sent_too_many).await {
                 // The route would check the token in the body, which costs a request to the leader.
-                Ok(_) if self.access == ApiAccess::Open && sent_too_many => {
-                    return too_many(WRONG_TOKENS, Limit::WrongTokens);
+                Ok(_) if self.access == ApiAccess::Public && sent_too_many => {
+                    return too_many(TOO_MANY_FAILURES_MESSAGE, LimitKind::WrongTokens);
                 }
                 Ok(caller) => {
                     request.extensions_mut().insert(caller);
@@ -122,7 +123,7 @@ impl Guard {
                 }
                 Err(problem) if problem.code == ErrorCode::Unauthenticated => {
                     if sent_too_many {
-                        return too_many(WRONG_TOKENS, Limit::WrongTokens);
+                        return too_many(TOO_MANY_FAILURES_MESSAGE, LimitKind::WrongTokens);
                     }
                     (problem.into_response(), true)
                 }
@@ -140,15 +141,15 @@ impl Guard {
         headers: &HeaderMap,
         local: bool,
         sent_too_many: bool,
-    ) -> Result<Caller, ApiProblem> {
+    ) -> Result<ApiCaller, ApiError> {
         let needed = match self.access {
-            ApiAccess::Open => return Ok(Caller { actor: Actor::Anonymous, scopes: BTreeSet::new() }),
+            ApiAccess::Public => return Ok(ApiCaller { actor: Actor::Anonymous, scopes: BTreeSet::new() }),
             ApiAccess::Scope(scope) => scope,
             ApiAccess::Monitor => ApiScope::Read,
         };
         if local {
             let actor = Actor::LocalOperator(self.ports.consensus.node());
-            return Ok(Caller { actor, scopes: ApiScope::ALL.into() });
+            return Ok(ApiCaller { actor, scopes: ApiScope::ALL.into() });
         }
         let is_change =
             !method.is_safe() && !matches!(needed, ApiScope::Read | ApiScope::Reports | ApiScope::Labels);
@@ -158,18 +159,18 @@ impl Guard {
             && let Actor::ApiToken(id) = caller.actor
             && self.ports.consensus.read(Consistency::Linearizable).await?.api_token(id).is_none()
         {
-            return Err(ApiProblem::new(ErrorCode::Unauthenticated, UNKNOWN));
+            return Err(ApiError::new(ErrorCode::Unauthenticated, INVALID_TOKEN_MESSAGE));
         }
         if caller.scopes.contains(&needed) {
             Ok(caller)
         } else {
             let detail = format!("the token lacks the scope {}", needed.name());
-            Err(ApiProblem::new(ErrorCode::Forbidden, detail))
+            Err(ApiError::new(ErrorCode::Forbidden, detail))
         }
     }
 
-    async fn holder(&self, headers: &HeaderMap, sent_too_many: bool) -> Result<Caller, ApiProblem> {
-        let refused = |detail: &str| ApiProblem::new(ErrorCode::Unauthenticated, detail);
+    async fn holder(&self, headers: &HeaderMap, sent_too_many: bool) -> Result<ApiCaller, ApiError> {
+        let refused = |detail: &str| ApiError::new(ErrorCode::Unauthenticated, detail);
         let Some(header) = headers.get(AUTHORIZATION) else {
             return Err(refused("send the header Authorization: Bearer with an API token"));
         };
@@ -178,8 +179,8 @@ impl Guard {
             .ok()
             .and_then(bearer)
             .ok_or_else(|| refused("the Authorization header contains no API token (pqa1.…)"))?;
-        let unknown = || refused(UNKNOWN);
-        let hash = self.ports.vault.keyed_hash(Purpose::Token, secret.as_bytes())?;
+        let unknown = || refused(INVALID_TOKEN_MESSAGE);
+        let hash = self.ports.vault.keyed_hash(KeyPurpose::Token, secret.as_bytes())?;
         let mut state = self.ports.consensus.local();
         // This costs a request to the leader, so a source with too many wrong tokens does not get it.
         if state.api_token(id).is_none() && !sent_too_many {
@@ -190,7 +191,7 @@ impl Guard {
             return Err(unknown());
         }
         self.uses.note(&self.ports, &state, id);
-        Ok(Caller { actor: Actor::ApiToken(id), scopes: token.scopes.clone() })
+        Ok(ApiCaller { actor: Actor::ApiToken(id), scopes: token.scopes.clone() })
     }
 }
 

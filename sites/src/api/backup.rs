@@ -1,10 +1,10 @@
 //! Exports a backup of the whole realm as one stream, or the configuration for another realm. Both are already sealed to the recipient
 //! that the caller names when they arrive here.
 
-use super::Shared;
-use super::auth::Caller;
-use super::problem::ApiProblem;
-use super::request::Body;
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
+use super::request::RawBody;
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
@@ -15,18 +15,18 @@ use serde::Deserialize;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct NewBackup {
+struct BackupRequest {
     /// The public key of the recipient, who alone can open it.
     recipient: String,
 }
 
 /// `POST /api/v1/backups`. If the backup fails midway, the connection ends before the end of the body.
 pub(super) async fn make(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<Response, ApiProblem> {
-    let NewBackup { recipient } = body.json()?;
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<Response, ApiError> {
+    let BackupRequest { recipient } = body.json()?;
     let file = ports.backups.begin(caller.actor, &recipient).await?;
     let pieces = stream::unfold(file, |mut file| async move { file.next().await.map(|piece| (piece, file)) });
     Ok(sealed(axum::body::Body::from_stream(pieces)))
@@ -34,11 +34,11 @@ pub(super) async fn make(
 
 /// `POST /api/v1/config/portable`.
 pub(super) async fn configuration(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<Response, ApiProblem> {
-    let NewBackup { recipient } = body.json()?;
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<Response, ApiError> {
+    let BackupRequest { recipient } = body.json()?;
     let file = ports.backups.configuration(caller.actor, &recipient).await?;
     Ok(sealed(axum::body::Body::from(file)))
 }

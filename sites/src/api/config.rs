@@ -2,10 +2,10 @@
 //! that the caller saw. Secrets stay sealed, and a sealed value must come from this realm. The audit records which settings changed,
 //! without their values.
 
-use super::Shared;
-use super::auth::Caller;
-use super::problem::ApiProblem;
-use super::request::{Abandon, Body, ReadConsistency, base_revision};
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
+use super::request::{AbandonProfilesHeader, RawBody, ReadConsistency, base_revision};
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
@@ -13,14 +13,14 @@ use http::header::{CACHE_CONTROL, ETAG};
 use http::{HeaderMap, HeaderValue};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::ports::ProposeError;
-use passquorum_domain::state::State as Realm;
+use passquorum_domain::state::RealmState as Realm;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::Revision;
-use passquorum_sites_engine::configuration::editing::{Draft, Edit, EditRefusal, Passwords};
+use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, EditError, PasswordOrigin};
 use passquorum_sites_engine::ports::Ports;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -28,10 +28,10 @@ use std::sync::Arc;
 
 /// `GET /api/v1/config`.
 pub(super) async fn show(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
     ReadConsistency(consistency): ReadConsistency,
-) -> Result<Response, ApiProblem> {
+) -> Result<Response, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let config = state.config().ok_or_else(no_realm)?;
     Ok(tagged(config.revision, Json(shown_to(&caller, &state, config))))
@@ -39,7 +39,7 @@ pub(super) async fn show(
 
 /// Hides the paths of webhooks' URLs, which may contain tokens, from callers who may not change them. Before feature level 7 every
 /// caller sees them, since older nodes would take a hidden URL for a real one.
-pub(super) fn shown_to(caller: &Caller, state: &Realm, config: &Arc<RealmConfig>) -> Arc<RealmConfig> {
+pub(super) fn shown_to(caller: &ApiCaller, state: &Realm, config: &Arc<RealmConfig>) -> Arc<RealmConfig> {
     if state.level() < FeatureLevel::SEVENTH || caller.scopes.contains(&ApiScope::Config) {
         return Arc::clone(config);
     }
@@ -48,48 +48,50 @@ pub(super) fn shown_to(caller: &Caller, state: &Realm, config: &Arc<RealmConfig>
 
 /// `PUT /api/v1/config`: replaces the whole configuration. The `revision` in the body is ignored.
 pub(super) async fn replace(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    Abandon(abandon): Abandon,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    AbandonProfilesHeader(abandon): AbandonProfilesHeader,
     headers: HeaderMap,
-    body: Body,
-) -> Result<Response, ApiProblem> {
+    body: RawBody,
+) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
     let config = body.parse_with(RealmConfig::from_json)?;
     let change = ConfigChange::Replace(Box::new(config));
-    let edit = Edit { abandon, ..Edit::new(base, change, Passwords::Sent(BTreeSet::new())) };
+    let edit =
+        ConfigEdit { abandon, ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new())) };
     change_config(&ports, caller.actor, edit).await
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct ChangeRequest {
+struct ConfigChangeRequest {
     base: Revision,
     change: ConfigChange,
     /// The reason, for the history and the audit.
     #[serde(default)]
-    comment: Option<Comment>,
+    comment: Option<ChangeComment>,
 }
 
 /// `POST /api/v1/config/changes`: one change on top of a revision.
 pub(super) async fn change(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    Abandon(abandon): Abandon,
-    body: Body,
-) -> Result<Response, ApiProblem> {
-    let ChangeRequest { base, change, comment } = body.json()?;
-    let edit = Edit { abandon, ..Edit::new(base, change, Passwords::Sent(BTreeSet::new())) };
-    change_saying(&ports, caller.actor, edit, Comment::text(&comment)).await
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    AbandonProfilesHeader(abandon): AbandonProfilesHeader,
+    body: RawBody,
+) -> Result<Response, ApiError> {
+    let ConfigChangeRequest { base, change, comment } = body.json()?;
+    let edit =
+        ConfigEdit { abandon, ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new())) };
+    change_saying(&ports, caller.actor, edit, ChangeComment::text(&comment)).await
 }
 
-/// The reason for a change: one line of at most [`Comment::MAX`] characters.
+/// The reason for a change: one line of at most [`ChangeComment::MAX_LEN`] characters.
 #[derive(Deserialize)]
 #[serde(try_from = "String")]
-pub(super) struct Comment(String);
+pub(super) struct ChangeComment(String);
 
-impl Comment {
-    const MAX: usize = 500;
+impl ChangeComment {
+    const MAX_LEN: usize = 500;
 
     /// The text, or an empty one if there is no comment.
     pub(super) fn text(comment: &Option<Self>) -> &str {
@@ -97,25 +99,29 @@ impl Comment {
     }
 }
 
-impl TryFrom<String> for Comment {
+impl TryFrom<String> for ChangeComment {
     type Error = String;
     fn try_from(text: String) -> Result<Self, String> {
-        if text.chars().count() > Self::MAX || text.chars().any(char::is_control) {
-            return Err(format!("use one line of at most {} characters as the comment", Self::MAX));
+        if text.chars().count() > Self::MAX_LEN || text.chars().any(char::is_control) {
+            return Err(format!("use one line of at most {} characters as the comment", Self::MAX_LEN));
         }
         Ok(Self(text))
     }
 }
 
 #[derive(Serialize)]
-struct Changed {
+struct ConfigChangeResponse {
     revision: Revision,
     /// Warnings about possible mistakes in the saved configuration, in whole sentences.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<String>,
 }
 
-pub(super) async fn change_config(ports: &Ports, actor: Actor, edit: Edit) -> Result<Response, ApiProblem> {
+pub(super) async fn change_config(
+    ports: &Ports,
+    actor: Actor,
+    edit: ConfigEdit,
+) -> Result<Response, ApiError> {
     change_saying(ports, actor, edit, "").await
 }
 
@@ -123,29 +129,29 @@ pub(super) async fn change_config(ports: &Ports, actor: Actor, edit: Edit) -> Re
 pub(super) async fn change_saying(
     ports: &Ports,
     actor: Actor,
-    edit: Edit,
+    edit: ConfigEdit,
     note: &str,
-) -> Result<Response, ApiProblem> {
-    let judged = Draft::of(ports, edit).await?.judge(ports).await?;
+) -> Result<Response, ApiError> {
+    let judged = DraftEdit::of(ports, edit).await?.judge(ports).await?;
     let warnings = judged.warnings(ports).await;
     let revision = judged.commit(ports, actor, note).await?;
-    Ok(tagged(revision, Json(Changed { revision, warnings })))
+    Ok(tagged(revision, Json(ConfigChangeResponse { revision, warnings })))
 }
 
-impl From<EditRefusal> for ApiProblem {
-    fn from(refusal: EditRefusal) -> Self {
+impl From<EditError> for ApiError {
+    fn from(refusal: EditError) -> Self {
         match refusal {
-            EditRefusal::Stale(present) => Rejection::StaleRevision { current: present.revision }.into(),
-            EditRefusal::Invalid(problems) => Self::invalid_config(problems),
-            EditRefusal::Level { needs, level } => ProposeError::LevelTooLow { needs, level }.into(),
-            EditRefusal::NoRealm => no_realm(),
-            EditRefusal::Failed(failure) => failure.into(),
+            EditError::Stale(present) => Rejection::StaleRevision { current: present.revision }.into(),
+            EditError::Invalid(problems) => Self::invalid_config(problems),
+            EditError::LevelTooLow { needs, level } => ProposeError::LevelTooLow { needs, level }.into(),
+            EditError::NoRealm => no_realm(),
+            EditError::Failed(failure) => failure.into(),
         }
     }
 }
 
-pub(super) fn no_realm() -> ApiProblem {
-    ApiProblem::new(ErrorCode::NotFound, "there is no realm yet")
+pub(super) fn no_realm() -> ApiError {
+    ApiError::new(ErrorCode::NotFound, "there is no realm yet")
 }
 
 pub(super) fn tagged(revision: Revision, body: impl IntoResponse) -> Response {

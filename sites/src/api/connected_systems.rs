@@ -1,11 +1,11 @@
 //! Adds, changes, removes and checks connected systems. A token comes in clear; this node seals it before it proposes
 //! the change, and no answer contains it.
 
-use super::Shared;
-use super::auth::Caller;
+use super::ApiState;
+use super::auth::ApiCaller;
 use super::config::change_config;
-use super::problem::ApiProblem;
-use super::request::{Body, base_revision};
+use super::problem::ApiError;
+use super::request::{RawBody, base_revision};
 use axum::extract::rejection::PathRejection;
 use axum::extract::{Path, State};
 use axum::response::Response;
@@ -14,15 +14,15 @@ use http::HeaderMap;
 use passquorum_domain::config::connected_systems::{
     ConnectedSystem, IdentifyingAttribute, LdapTarget, ScimAttribute, ScimTarget, SystemTarget,
 };
-use passquorum_domain::config::{Fault, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigProblem, RealmConfig, ValidationError};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::configuration::connected_systems;
-use passquorum_sites_engine::configuration::editing::{Edit, Passwords};
-use passquorum_sites_engine::configuration::service_secrets::{ClearSecret, fill_token, pending};
+use passquorum_sites_engine::configuration::editing::{ConfigEdit, PasswordOrigin};
+use passquorum_sites_engine::configuration::service_secrets::{PlaintextSecret, fill_token, pending};
 use passquorum_sites_engine::ports::Ports;
 use serde::{Deserialize, Serialize};
 
@@ -58,41 +58,42 @@ struct NewScim {
 }
 
 impl NewScim {
-    fn seal(self, ports: &Ports, present: &RealmConfig) -> Result<ScimTarget, ApiProblem> {
-        const TOKEN: &str = "target.scim.token";
+    fn seal(self, ports: &Ports, present: &RealmConfig) -> Result<ScimTarget, ApiError> {
+        const TOKEN_FIELD: &str = "target.scim.token";
         let Self { url, token, authorities, attribute, excluded_groups } = self;
-        let entered = token.map(ClearSecret::parse).transpose().map_err(|error| invalid(TOKEN, error))?;
-        let url = url.parse().map_err(|_| invalid("target.scim.url", Fault::ScimAddress))?;
+        let entered =
+            token.map(PlaintextSecret::parse).transpose().map_err(|error| invalid(TOKEN_FIELD, error))?;
+        let url = url.parse().map_err(|_| invalid("target.scim.url", ValidationError::ScimAddress))?;
         let mut scim = ScimTarget { url, token: pending(), authorities, attribute, excluded_groups };
         match fill_token(ports, &mut scim, &present.general.passwords.connected_systems, entered.as_ref())? {
-            Some(why) => Err(invalid(TOKEN, why)),
+            Some(why) => Err(invalid(TOKEN_FIELD, why)),
             None => Ok(scim),
         }
     }
 }
 
-type NameInPath = Result<Path<Identifier>, PathRejection>;
+type SystemNameParam = Result<Path<Identifier>, PathRejection>;
 
-fn name_in(path: NameInPath) -> Result<Identifier, ApiProblem> {
+fn name_in(path: SystemNameParam) -> Result<Identifier, ApiError> {
     let why =
         "start the name with a lowercase letter, and use up to 32 lowercase letters, digits and underscores";
-    path.map(|Path(name)| name).map_err(|_| ApiProblem::bad_input("path", why))
+    path.map(|Path(name)| name).map_err(|_| ApiError::bad_input("path", why))
 }
 
 /// `PUT /api/v1/connected-systems/{name}`: adds the system, or replaces the one with this name.
 pub(super) async fn put(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    path: NameInPath,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    path: SystemNameParam,
     headers: HeaderMap,
-    body: Body,
-) -> Result<Response, ApiProblem> {
+    body: RawBody,
+) -> Result<Response, ApiError> {
     let name = name_in(path)?;
     let base = base_revision(&headers)?;
     let NewSystem { label, user_attribute, target, policies } = body.secret_json()?;
     let present = ports.current_config().await?;
     if policies.iter().flatten().any(|id| present.policy(*id).is_none()) {
-        return Err(invalid("policies", Fault::UnknownPolicy));
+        return Err(invalid("policies", ValidationError::UnknownPolicy));
     }
     let target = match target {
         NewTarget::Ldap(ldap) => SystemTarget::Ldap(ldap),
@@ -100,31 +101,31 @@ pub(super) async fn put(
     };
     let system = ConnectedSystem { name, label, user_attribute, target };
     let change = connected_systems::put(&present, system, policies.as_deref());
-    change_config(&ports, caller.actor, Edit::new(base, change, Passwords::SealedHere)).await
+    change_config(&ports, caller.actor, ConfigEdit::new(base, change, PasswordOrigin::SealedHere)).await
 }
 
 /// `DELETE /api/v1/connected-systems/{name}`.
 pub(super) async fn remove(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    path: NameInPath,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    path: SystemNameParam,
     headers: HeaderMap,
-) -> Result<Response, ApiProblem> {
+) -> Result<Response, ApiError> {
     let name = name_in(path)?;
     let base = base_revision(&headers)?;
     let present = ports.current_config().await?;
     let change = connected_systems::remove(&present, &stored(&present, &name)?.name);
-    change_config(&ports, caller.actor, Edit::new(base, change, Passwords::SealedHere)).await
+    change_config(&ports, caller.actor, ConfigEdit::new(base, change, PasswordOrigin::SealedHere)).await
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct CheckRequest {
+struct SystemCheckRequest {
     user: Option<String>,
 }
 
 #[derive(Serialize)]
-pub(super) struct SystemCheck {
+pub(super) struct SystemCheckResponse {
     ok: bool,
     text: String,
 }
@@ -132,23 +133,23 @@ pub(super) struct SystemCheck {
 /// `POST /api/v1/connected-systems/{name}/check`.
 pub(super) async fn check(
     Extension(app): Extension<App>,
-    path: NameInPath,
-    body: Body,
-) -> Result<Json<SystemCheck>, ApiProblem> {
+    path: SystemNameParam,
+    body: RawBody,
+) -> Result<Json<SystemCheckResponse>, ApiError> {
     let name = name_in(path)?;
-    let CheckRequest { user } = body.json()?;
+    let SystemCheckRequest { user } = body.json()?;
     let user = user.map(|user| LoginName::parse(user.trim())).transpose();
-    let user = user.map_err(|error| ApiProblem::bad_input("user", error.to_string()))?;
+    let user = user.map_err(|error| ApiError::bad_input("user", error.to_string()))?;
     let config = app.ports.current_config().await?;
     let result = connected_systems::check_for(&app, &config, stored(&config, &name)?, user.as_ref()).await?;
-    Ok(Json(SystemCheck { ok: result.is_ok(), text: result.unwrap_or_else(|why| why) }))
+    Ok(Json(SystemCheckResponse { ok: result.is_ok(), text: result.unwrap_or_else(|why| why) }))
 }
 
-fn stored<'c>(config: &'c RealmConfig, name: &Identifier) -> Result<&'c ConnectedSystem, ApiProblem> {
-    let missing = || ApiProblem::new(ErrorCode::NotFound, format!("there is no connected system {name}"));
+fn stored<'c>(config: &'c RealmConfig, name: &Identifier) -> Result<&'c ConnectedSystem, ApiError> {
+    let missing = || ApiError::new(ErrorCode::NotFound, format!("there is no connected system {name}"));
     config.connected_system(name).ok_or_else(missing)
 }
 
-fn invalid(field: &str, message: impl ToString) -> ApiProblem {
-    ApiProblem::invalid_config(vec![Problem { field: field.to_owned(), message: message.to_string() }])
+fn invalid(field: &str, message: impl ToString) -> ApiError {
+    ApiError::invalid_config(vec![ConfigProblem { field: field.to_owned(), message: message.to_string() }])
 }

@@ -1,26 +1,27 @@
 //! Changes domain connections. The access account's password comes in clear; this node seals it before it proposes the change, and no
 //! answer contains it.
 
-use super::Shared;
-use super::auth::Caller;
+use super::ApiState;
+use super::auth::ApiCaller;
 use super::clear_password::ClearPassword;
 use super::config::{change_config, no_realm};
-use super::problem::ApiProblem;
-use super::request::{Abandon, Body, PathPart, base_revision};
+use super::problem::ApiError;
+use super::request::{AbandonProfilesHeader, PathParam, RawBody, base_revision};
 use axum::Extension;
 use axum::extract::State;
 use axum::response::Response;
 use http::HeaderMap;
 use passquorum_domain::config::{
-    ConfigChange, DirectoryEndpoint, DomainConnection, LdapsSettings, Problem, RealmConfig, WRITE_A_BASE,
+    ConfigChange, ConfigProblem, DirectoryEndpoint, DomainConnection, INVALID_BASE_MESSAGE, LdapsSettings,
+    RealmConfig,
 };
 use passquorum_domain::directory::{AdSite, DirectoryKind, DistinguishedName};
-use passquorum_domain::mail::{MailLogin, MailServer};
+use passquorum_domain::email::{SmtpLogin, SmtpServer};
 use passquorum_domain::ports::Consistency;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_domain::types::sealed::{Purpose, Sealed};
-use passquorum_sites_engine::configuration::editing::{Edit, Passwords};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
+use passquorum_sites_engine::configuration::editing::{ConfigEdit, PasswordOrigin};
 use passquorum_sites_engine::configuration::service_secrets;
 use passquorum_sites_engine::ports::Ports;
 use serde::Deserialize;
@@ -73,13 +74,13 @@ struct NewLdaps {
 
 /// `PUT /api/v1/connections/{id}`: adds the connection, or replaces the one with this id.
 pub(super) async fn put(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(id): PathPart<ConnectionId>,
-    Abandon(abandon): Abandon,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(id): PathParam<ConnectionId>,
+    AbandonProfilesHeader(abandon): AbandonProfilesHeader,
     headers: HeaderMap,
-    body: Body,
-) -> Result<Response, ApiProblem> {
+    body: RawBody,
+) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
     let new: NewConnection = body.secret_json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
@@ -104,7 +105,7 @@ pub(super) async fn put(
     connection.profile_attribute =
         new.profile_attribute.unwrap_or_else(|| connection.kind().profile_attribute().to_owned());
     let change = ConfigChange::PutConnection(Box::new(connection));
-    let edit = Edit { abandon, ..Edit::new(base, change, Passwords::Sent(entered)) };
+    let edit = ConfigEdit { abandon, ..ConfigEdit::new(base, change, PasswordOrigin::Submitted(entered)) };
     change_config(&ports, caller.actor, edit).await
 }
 
@@ -118,29 +119,30 @@ struct NewAccount {
 
 /// `PUT /api/v1/connections/{id}/account`: changes the access account of a connection, after a domain controller has accepted it.
 pub(super) async fn put_account(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(id): PathPart<ConnectionId>,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(id): PathParam<ConnectionId>,
     headers: HeaderMap,
-    body: Body,
-) -> Result<Response, ApiProblem> {
+    body: RawBody,
+) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
     let NewAccount { bind_name, bind_password } = body.secret_json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let present = state.config().ok_or_else(no_realm)?;
-    let absent = || ApiProblem::new(ErrorCode::NotFound, "there is no such connection");
+    let absent = || ApiError::new(ErrorCode::NotFound, "there is no such connection");
     let mut connection = present.connection(id).ok_or_else(absent)?.clone();
     let DirectoryEndpoint::Ldaps(ldaps) = &mut connection.endpoint else {
-        return Err(ApiProblem::bad_input("path", "this connection has no access account"));
+        return Err(ApiError::bad_input("path", "this connection has no access account"));
     };
     ldaps.bind_name = bind_name;
     ldaps.bind_password = seal_password(&ports, id, &bind_password)?;
     let change = ConfigChange::PutConnection(Box::new(connection.clone()));
     // Validate first, so that an invalid name is not tried at the domain controller.
-    present.with(change.clone()).map_err(ApiProblem::invalid_config)?;
+    present.with(change.clone()).map_err(ApiError::invalid_config)?;
     ports.directories.try_out(&connection).await?;
     let entered = BTreeSet::from([id]);
-    change_config(&ports, caller.actor, Edit::new(base, change, Passwords::Sent(entered))).await
+    change_config(&ports, caller.actor, ConfigEdit::new(base, change, PasswordOrigin::Submitted(entered)))
+        .await
 }
 
 /// A configuration of another realm, with its access accounts' passwords.
@@ -153,11 +155,11 @@ struct PortableConfig {
 
 /// `PUT /api/v1/config/portable`: replaces the configuration of this realm. The passwords are sealed for this realm first.
 pub(super) async fn put_portable(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
     headers: HeaderMap,
-    body: Body,
-) -> Result<Response, ApiProblem> {
+    body: RawBody,
+) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
     let PortableConfig { mut config, passwords } = body.secret_json()?;
     for connection in &mut config.connections {
@@ -182,19 +184,20 @@ pub(super) async fn put_portable(
     let kept = present.and_then(|present| present.mail.as_ref());
     for server in config.general.mail.iter_mut().flat_map(|mail| &mut mail.servers) {
         let host = &server.host;
-        server.login = server.login.take().and_then(|MailLogin { user, oauth, .. }| {
-            let kept = MailServer::kept_password(&kept?.servers, host, &user, oauth.as_ref())?;
-            Some(MailLogin { user, password: kept.clone(), oauth })
+        server.login = server.login.take().and_then(|SmtpLogin { user, oauth, .. }| {
+            let kept = SmtpServer::kept_password(&kept?.servers, host, &user, oauth.as_ref())?;
+            Some(SmtpLogin { user, password: kept.clone(), oauth })
         });
     }
     let change = ConfigChange::Replace(Box::new(config));
     let entered = passwords.into_keys().collect();
-    change_config(&ports, caller.actor, Edit::new(base, change, Passwords::Sent(entered))).await
+    change_config(&ports, caller.actor, ConfigEdit::new(base, change, PasswordOrigin::Submitted(entered)))
+        .await
 }
 
-fn seal_password(ports: &Ports, id: ConnectionId, clear: &ClearPassword) -> Result<Sealed, ApiProblem> {
+fn seal_password(ports: &Ports, id: ConnectionId, clear: &ClearPassword) -> Result<Sealed, ApiError> {
     let ClearPassword(password) = clear;
-    Ok(ports.vault.seal(Purpose::ServiceAccount, id.0.as_bytes(), password.expose().as_bytes())?)
+    Ok(ports.vault.seal(KeyPurpose::ServiceAccount, id.0.as_bytes(), password.expose().as_bytes())?)
 }
 
 fn seal(
@@ -202,12 +205,12 @@ fn seal(
     present: &RealmConfig,
     id: ConnectionId,
     new: NewLdaps,
-) -> Result<LdapsSettings, ApiProblem> {
+) -> Result<LdapsSettings, ApiError> {
     let kept = present.connection(id).and_then(DomainConnection::ldaps);
     let bind_password = match new.bind_password {
         Some(password) => seal_password(ports, id, &password)?,
         None => kept.map(|kept| kept.bind_password.clone()).ok_or_else(|| {
-            ApiProblem::invalid_config(vec![Problem {
+            ApiError::invalid_config(vec![ConfigProblem {
                 field: "endpoint.ldaps.bind_password".to_owned(),
                 message: "the connection has no password yet; send it unencrypted".to_owned(),
             }])
@@ -226,10 +229,10 @@ fn seal(
     } = new;
     // The body contains a secret, so error messages must not quote it.
     let base = DistinguishedName::parse(&base)
-        .map_err(|_| ApiProblem::bad_input("endpoint.ldaps.base", WRITE_A_BASE))?;
+        .map_err(|_| ApiError::bad_input("endpoint.ldaps.base", INVALID_BASE_MESSAGE))?;
     let site = |name: &String| {
         let problem = |error| {
-            ApiProblem::bad_input("endpoint.ldaps.push_sites", format!("not the name of an AD site: {error}"))
+            ApiError::bad_input("endpoint.ldaps.push_sites", format!("not the name of an AD site: {error}"))
         };
         AdSite::parse(name).map_err(problem)
     };
@@ -241,7 +244,7 @@ fn seal(
     let passwords_only = passwords_only.or(kept.map(|kept| kept.passwords_only)).unwrap_or_default();
     let parse_group = |name: &String| {
         DistinguishedName::parse(name)
-            .map_err(|_| ApiProblem::bad_input("endpoint.ldaps.protected_groups", "use the DN of each group"))
+            .map_err(|_| ApiError::bad_input("endpoint.ldaps.protected_groups", "use the DN of each group"))
     };
     let protected_groups = match protected_groups {
         Some(groups) => groups.iter().map(parse_group).collect::<Result<_, _>>()?,

@@ -1,9 +1,9 @@
 //! Shows and cleans up the objects that the realm keeps in the directory for legacy clients.
 
-use super::Shared;
-use super::auth::Caller;
-use super::problem::ApiProblem;
-use super::request::{Body, commit_noted};
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
+use super::request::{RawBody, commit_noted};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
@@ -11,30 +11,32 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::Consistency;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::Action;
-use passquorum_sites_engine::configuration::legacy::{self, Listing, MirrorReport, Rebuild, Removal};
+use passquorum_sites_engine::configuration::legacy::{
+    self, MirrorRebuild, MirrorReport, PointListing, PointRemoval,
+};
 use serde::Deserialize;
 
 /// `GET /api/v1/directory/points`.
-pub(super) async fn points(State(ports): State<Shared>) -> Result<Json<Listing>, ApiProblem> {
+pub(super) async fn points(State(ports): State<ApiState>) -> Result<Json<PointListing>, ApiError> {
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     Ok(Json(legacy::points(&ports, &state).await))
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Which {
+struct DnParam {
     dn: DistinguishedName,
 }
 
 /// `POST /api/v1/directory/points/remove`, with `{"dn": "CN=…"}`.
 pub(super) async fn remove_point(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<StatusCode, ApiProblem> {
-    let Which { dn } = body.json()?;
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<StatusCode, ApiError> {
+    let DnParam { dn } = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let removal = Removal::find(&ports, &state, &dn).await?;
+    let removal = PointRemoval::find(&ports, &state, &dn).await?;
     let detail = ports.seal_detail(&removal.note())?;
     let action = Action::Record { event: AuditEvent::PointRemoved, subject: None };
     commit_noted(&ports, caller.actor, action, Some(detail)).await?;
@@ -43,18 +45,18 @@ pub(super) async fn remove_point(
 }
 
 /// `GET /api/v1/directory/mirror`.
-pub(super) async fn mirror(State(ports): State<Shared>) -> Result<Json<MirrorReport>, ApiProblem> {
+pub(super) async fn mirror(State(ports): State<ApiState>) -> Result<Json<MirrorReport>, ApiError> {
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     Ok(Json(legacy::mirror(&ports, &state).await))
 }
 
 /// `POST /api/v1/directory/mirror/rebuild`.
 pub(super) async fn rebuild(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-) -> Result<StatusCode, ApiProblem> {
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+) -> Result<StatusCode, ApiError> {
     let state = ports.consensus.read(Consistency::Linearizable).await?;
-    let rebuild = Rebuild::find(&ports, &state).await?;
+    let rebuild = MirrorRebuild::find(&ports, &state).await?;
     let action = Action::Record { event: AuditEvent::MirrorRebuilt, subject: None };
     commit_noted(&ports, caller.actor, action, None).await?;
     rebuild.carry_out().await?;

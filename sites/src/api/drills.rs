@@ -1,9 +1,9 @@
 //! Records the start and end of drills on the running realm in the audit.
 
-use super::Shared;
-use super::auth::Caller;
-use super::problem::ApiProblem;
-use super::request::{Body, commit_noted};
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
+use super::request::{RawBody, commit_noted};
 use axum::Extension;
 use axum::extract::State;
 use http::StatusCode;
@@ -14,21 +14,27 @@ use serde::Deserialize;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields, tag = "event", rename_all = "kebab-case")]
-enum Drill {
-    Begun { drill: DrillName },
-    Ended { drill: DrillName, ok: bool },
+enum DrillRequest {
+    #[serde(rename = "begun")]
+    Started {
+        drill: DrillName,
+    },
+    Ended {
+        drill: DrillName,
+        ok: bool,
+    },
 }
 
 /// `POST /api/v1/drills`, with `{"event": "begun", "drill": "kill-leader"}` or
 /// `{"event": "ended", "drill": "kill-leader", "ok": true}`.
 pub(super) async fn record(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<StatusCode, ApiProblem> {
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<StatusCode, ApiError> {
     let event = match body.json()? {
-        Drill::Begun { drill } => AuditEvent::DrillBegun { drill },
-        Drill::Ended { drill, ok } => AuditEvent::DrillEnded { drill, ok },
+        DrillRequest::Started { drill } => AuditEvent::DrillBegun { drill },
+        DrillRequest::Ended { drill, ok } => AuditEvent::DrillEnded { drill, ok },
     };
     tracing::info!(actor = ?caller.actor, ?event, "record a drill");
     commit_noted(&ports, caller.actor, Action::Record { event, subject: None }, None).await?;

@@ -1,15 +1,15 @@
 //! `POST /api/v1/first-password`: an HR system sends a new employee the link for their first password.
 
-use super::auth::Caller;
-use super::problem::ApiProblem;
-use super::request::{Body, request_id};
+use super::auth::ApiCaller;
+use super::problem::ApiError;
+use super::request::{RawBody, request_id};
 use axum::{Extension, Json};
 use http::HeaderMap;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::failure::problems::Problems;
-use passquorum_sites_engine::first_password::sending::{self, LinkOrder, LinkSender, SentLink};
+use passquorum_sites_engine::error::field_errors::FieldErrors;
+use passquorum_sites_engine::first_password::sending::{self, LinkOptions, LinkSender, SentLink};
 use passquorum_sites_engine::locale::Texts;
 use passquorum_sites_engine::users::identity;
 use serde::Deserialize;
@@ -27,22 +27,22 @@ struct LinkRequest {
 
 pub(super) async fn send(
     Extension(app): Extension<App>,
-    Extension(caller): Extension<Caller>,
+    Extension(caller): Extension<ApiCaller>,
     headers: HeaderMap,
-    body: Body,
-) -> Result<Json<SentLink>, ApiProblem> {
+    body: RawBody,
+) -> Result<Json<SentLink>, ApiError> {
     let LinkRequest { name, to, valid_from, language } = body.json()?;
     let name =
-        LoginName::parse(name.trim()).map_err(|error| ApiProblem::bad_input("name", error.to_string()))?;
+        LoginName::parse(name.trim()).map_err(|error| ApiError::bad_input("name", error.to_string()))?;
     let (user, settings) = sending::find(&app.ports, &name).await?;
     let config = app.ports.current_config().await?;
-    let mut problems = Problems::default();
+    let mut problems = FieldErrors::default();
     let Some(order) =
-        LinkOrder::read(&config, &settings, &to, valid_from.as_deref(), language, &mut problems)
+        LinkOptions::read(&config, &settings, &to, valid_from.as_deref(), language, &mut problems)
     else {
         let first = problems.all().first().map(|(field, why)| (field.as_str(), Texts::english().say(why)));
         let (field, why) = first.unwrap_or_default();
-        return Err(ApiProblem::bad_input(field, why));
+        return Err(ApiError::bad_input(field, why));
     };
     let id = if identity::owns_id(&app.ports, &user)? {
         user.guid.to_string()

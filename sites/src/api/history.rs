@@ -1,32 +1,32 @@
 //! Past revisions of the configuration: their authors, changes and contents, and the return to one. Only callers who may change the
 //! configuration get the list, since its notes contain personal names.
 
-use super::Shared;
-use super::auth::Caller;
-use super::config::{Comment, change_saying, no_realm, shown_to, tagged};
-use super::problem::ApiProblem;
-use super::request::{Abandon, Body, PathPart};
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::config::{ChangeComment, change_saying, no_realm, shown_to, tagged};
+use super::problem::ApiError;
+use super::request::{AbandonProfilesHeader, PathParam, RawBody};
 use axum::extract::rejection::QueryRejection;
 use axum::extract::{Query, State};
 use axum::response::Response;
 use axum::{Extension, Json};
 use passquorum_domain::ports::Consistency;
-use passquorum_domain::state::config_history::MOST_REVISIONS;
+use passquorum_domain::state::config_history::MAX_REVISIONS;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
-use passquorum_sites_engine::configuration::editing::{Edit, EditSource, Passwords};
-use passquorum_sites_engine::configuration::history::{self, Irrecoverable, RevisionSummary};
+use passquorum_sites_engine::configuration::editing::{ConfigEdit, EditSource, PasswordOrigin};
+use passquorum_sites_engine::configuration::history::{self, RestoreRevisionError, RevisionSummary};
 use serde::{Deserialize, Serialize};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct RevisionWindow {
+pub(super) struct RevisionListQuery {
     #[serde(default)]
     after: Option<Revision>,
 }
 
 #[derive(Serialize)]
-pub(super) struct RevisionsJson {
+pub(super) struct RevisionsResponse {
     revisions: Vec<RevisionSummary>,
     /// The present revision.
     current: Revision,
@@ -34,23 +34,23 @@ pub(super) struct RevisionsJson {
 
 /// `GET /api/v1/config/revisions?after=N`: the latest first.
 pub(super) async fn list(
-    State(ports): State<Shared>,
-    window: Result<Query<RevisionWindow>, QueryRejection>,
-) -> Result<Json<RevisionsJson>, ApiProblem> {
-    let Query(RevisionWindow { after }) =
-        window.map_err(|_| ApiProblem::bad_input("query", "use after=REVISION or nothing"))?;
+    State(ports): State<ApiState>,
+    window: Result<Query<RevisionListQuery>, QueryRejection>,
+) -> Result<Json<RevisionsResponse>, ApiError> {
+    let Query(RevisionListQuery { after }) =
+        window.map_err(|_| ApiError::bad_input("query", "use after=REVISION or nothing"))?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let current = state.config().ok_or_else(no_realm)?.revision;
-    let revisions = history::entries(&ports, &state, after, MOST_REVISIONS);
-    Ok(Json(RevisionsJson { revisions, current }))
+    let revisions = history::entries(&ports, &state, after, MAX_REVISIONS);
+    Ok(Json(RevisionsResponse { revisions, current }))
 }
 
 /// `GET /api/v1/config/revisions/{id}`: the configuration at that revision.
 pub(super) async fn show(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(revision): PathPart<u64>,
-) -> Result<Response, ApiProblem> {
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(revision): PathParam<u64>,
+) -> Result<Response, ApiError> {
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let revision = Revision(revision);
     let config = match state.config() {
@@ -66,33 +66,38 @@ struct RollbackRequest {
     base: Revision,
     revision: Revision,
     #[serde(default)]
-    comment: Option<Comment>,
+    comment: Option<ChangeComment>,
 }
 
 /// `POST /api/v1/config/rollback`: creates a new revision with the contents of an old one.
 pub(super) async fn roll_back(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    Abandon(abandon): Abandon,
-    body: Body,
-) -> Result<Response, ApiProblem> {
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    AbandonProfilesHeader(abandon): AbandonProfilesHeader,
+    body: RawBody,
+) -> Result<Response, ApiError> {
     let RollbackRequest { base, revision, comment } = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let change = history::way_back(&ports, &state, revision)?;
-    let edit =
-        Edit { abandon, source: EditSource::Revision, ..Edit::new(base, change, Passwords::SealedHere) };
-    let comment = Comment::text(&comment);
+    let edit = ConfigEdit {
+        abandon,
+        source: EditSource::Revision,
+        ..ConfigEdit::new(base, change, PasswordOrigin::SealedHere)
+    };
+    let comment = ChangeComment::text(&comment);
     let separator = if comment.is_empty() { "" } else { "; " };
     let note = format!("{comment}{separator}rolled back to revision {revision}");
     change_saying(&ports, caller.actor, edit, &note).await
 }
 
-impl From<Irrecoverable> for ApiProblem {
-    fn from(error: Irrecoverable) -> Self {
+impl From<RestoreRevisionError> for ApiError {
+    fn from(error: RestoreRevisionError) -> Self {
         let detail = error.to_string();
         match error {
-            Irrecoverable::NotKept { .. } => Self::new(ErrorCode::NotFound, detail),
-            Irrecoverable::Unreadable { problems, .. } => Self { detail, ..Self::invalid_config(problems) },
+            RestoreRevisionError::NotStored { .. } => Self::new(ErrorCode::NotFound, detail),
+            RestoreRevisionError::Unreadable { problems, .. } => {
+                Self { detail, ..Self::invalid_config(problems) }
+            }
         }
     }
 }

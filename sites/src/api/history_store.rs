@@ -1,59 +1,59 @@
 //! `/api/v1/history`: the stores of the history. Names are in bodies, so that they do not get into logs of URLs.
 
-use super::Shared;
-use super::auth::Caller;
+use super::ApiState;
+use super::auth::ApiCaller;
 use super::clear_password::ClearPassword;
-use super::problem::ApiProblem;
-use super::request::Body;
+use super::problem::ApiError;
+use super::request::RawBody;
 use axum::extract::State;
 use axum::{Extension, Json};
 use passquorum_domain::config::{ConfigChange, HistoryDatabase};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::VaultError;
-use passquorum_domain::ports::history_admin::{HistoryStatus, MoveStep, PresentDatabase, StoreVerification};
+use passquorum_domain::ports::history_admin::{CurrentDatabase, HistoryStatus, MoveStep, StoreVerification};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_domain::types::sealed::Purpose;
-use passquorum_sites_engine::configuration::editing::{Draft, Edit, Passwords, ValidatedEdit};
+use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, PasswordOrigin, ValidatedEdit};
 use passquorum_sites_engine::configuration::service_secrets::pending;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::users;
 use passquorum_sites_engine::users::UserMatch;
 use serde::{Deserialize, Serialize};
 
 #[derive(Serialize)]
-pub(super) struct Verified {
+pub(super) struct VerifyHistoryResponse {
     stores: Vec<StoreVerification>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Erasure {
+struct EraseHistoryRequest {
     name: String,
 }
 
 #[derive(Serialize)]
-pub(super) struct Erased {
+pub(super) struct EraseHistoryResponse {
     subject: String,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Move {
+struct MoveHistoryRequest {
     /// Required, so that an empty body does not end the use of a database.
     #[serde(deserialize_with = "Option::deserialize")]
-    database: Option<EnteredDatabase>,
+    database: Option<NewDatabase>,
     #[serde(default)]
     abandon: bool,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct EnteredDatabase {
+struct NewDatabase {
     address: HostPort,
     name: String,
     user: String,
@@ -64,67 +64,68 @@ struct EnteredDatabase {
     clear_text: bool,
 }
 
-impl EnteredDatabase {
+impl NewDatabase {
     fn sealed(self, ports: &Ports) -> Result<HistoryDatabase, VaultError> {
         let Self { address, name, user, password: ClearPassword(clear), authorities, clear_text } = self;
         let mut database =
             HistoryDatabase { address, name, user, password: pending(), authorities, clear_text };
         database.password =
-            ports.vault.seal(Purpose::ServiceSecret, &database.context(), clear.expose().as_bytes())?;
+            ports.vault.seal(KeyPurpose::ServiceSecret, &database.context(), clear.expose().as_bytes())?;
         Ok(database)
     }
 }
 
-pub(super) async fn status(State(ports): State<Shared>) -> Result<Json<HistoryStatus>, ApiProblem> {
-    Ok(Json(ports.history_admin.status().await.map_err(Failure::from)?))
+pub(super) async fn status(State(ports): State<ApiState>) -> Result<Json<HistoryStatus>, ApiError> {
+    Ok(Json(ports.history_admin.status().await.map_err(AppError::from)?))
 }
 
-pub(super) async fn verify(State(ports): State<Shared>) -> Result<Json<Verified>, ApiProblem> {
-    Ok(Json(Verified { stores: ports.history_admin.verify().await.map_err(Failure::from)? }))
+pub(super) async fn verify(State(ports): State<ApiState>) -> Result<Json<VerifyHistoryResponse>, ApiError> {
+    Ok(Json(VerifyHistoryResponse { stores: ports.history_admin.verify().await.map_err(AppError::from)? }))
 }
 
 pub(super) async fn erase(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<Json<Erased>, ApiProblem> {
-    let Erasure { name } = body.json()?;
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<Json<EraseHistoryResponse>, ApiError> {
+    let EraseHistoryRequest { name } = body.json()?;
     let subject = subject_of(&ports, name.trim()).await?;
     // The record has no note: it would keep the name.
     ports
         .commit(caller.actor, Action::Record { event: AuditEvent::PersonErased, subject: Some(subject) })
         .await?;
-    Ok(Json(Erased { subject: subject.to_hex() }))
+    Ok(Json(EraseHistoryResponse { subject: subject.to_hex() }))
 }
 
 /// The user with this name in the directory, or else in a census. 64 hexadecimal digits are the subject itself.
-async fn subject_of(ports: &Ports, name: &str) -> Result<KeyedHash, ApiProblem> {
+async fn subject_of(ports: &Ports, name: &str) -> Result<KeyedHash, ApiError> {
     if let Some(subject) = KeyedHash::from_hex(name) {
         return Ok(subject);
     }
-    let login = LoginName::parse(name).map_err(|error| ApiProblem::bad_input("name", error.to_string()))?;
-    let missing = |why: &str| Err(ApiProblem::new(ErrorCode::NotFound, why));
+    let login = LoginName::parse(name).map_err(|error| ApiError::bad_input("name", error.to_string()))?;
+    let missing = |why: &str| Err(ApiError::new(ErrorCode::NotFound, why));
     let several = "Several users have this name. Use DOMAIN\\name, or the user's subject.";
     let config = ports.current_config().await?;
     match users::find(ports, &config, &login).await? {
         UserMatch::One(matches) => Ok(users::subject(ports, matches.user())?),
-        UserMatch::Several => missing(several),
-        UserMatch::Nobody => match ports.history_admin.subjects_named(name).await.map_err(Failure::from)?[..]
-        {
-            [subject] => Ok(subject),
-            [] => missing("Neither the directory nor this node's history has a user with this name."),
-            _ => missing(several),
-        },
+        UserMatch::Ambiguous => missing(several),
+        UserMatch::NotFound => {
+            match ports.history_admin.subjects_named(name).await.map_err(AppError::from)?[..] {
+                [subject] => Ok(subject),
+                [] => missing("Neither the directory nor this node's history has a user with this name."),
+                _ => missing(several),
+            }
+        }
     }
 }
 
 /// One step of a move. The last step changes the configuration.
 pub(super) async fn move_to(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<Json<MoveStep>, ApiProblem> {
-    let Move { database, abandon } = body.secret_json()?;
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<Json<MoveStep>, ApiError> {
+    let MoveHistoryRequest { database, abandon } = body.secret_json()?;
     let database = database.map(|entered| entered.sealed(&ports)).transpose()?;
     let judged = with_database(&ports, database).await?;
     let database = judged.next.general.history.database;
@@ -134,8 +135,8 @@ pub(super) async fn move_to(
     let target = database.as_ref().map_or_else(|| "the embedded stores".to_owned(), HistoryDatabase::label);
     // The record comes first, since entries leave the realm even if the move is never finished.
     ports.record(caller.actor.clone(), AuditEvent::HistoryMoved, None, &target).await?;
-    let present = if abandon { PresentDatabase::Abandoned } else { PresentDatabase::Needed };
-    let step = ports.history_admin.copy_to(database.as_ref(), present).await.map_err(Failure::from)?;
+    let present = if abandon { CurrentDatabase::Abandoned } else { CurrentDatabase::Needed };
+    let step = ports.history_admin.copy_to(database.as_ref(), present).await.map_err(AppError::from)?;
     if step.done {
         let note = format!("history moved to {target}");
         with_database(&ports, database).await?.commit(&ports, caller.actor, &note).await?;
@@ -144,13 +145,11 @@ pub(super) async fn move_to(
 }
 
 /// The present configuration with this database.
-async fn with_database(
-    ports: &Ports,
-    database: Option<HistoryDatabase>,
-) -> Result<ValidatedEdit, ApiProblem> {
+async fn with_database(ports: &Ports, database: Option<HistoryDatabase>) -> Result<ValidatedEdit, ApiError> {
     let present = ports.current_config().await?;
     let mut general = present.general.clone();
     general.history.database = database;
-    let edit = Edit::new(present.revision, ConfigChange::SetGeneral(general), Passwords::SealedHere);
-    Ok(Draft::of(ports, edit).await?.judge(ports).await?)
+    let edit =
+        ConfigEdit::new(present.revision, ConfigChange::SetGeneral(general), PasswordOrigin::SealedHere);
+    Ok(DraftEdit::of(ports, edit).await?.judge(ports).await?)
 }

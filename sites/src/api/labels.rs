@@ -1,11 +1,11 @@
 //! Realm labels: raw bytes under a name, with conditional and repeatable requests. This is the API's busiest path, so it avoids JSON
 //! values and copies a body only once.
 
-use super::Shared;
-use super::auth::Caller;
-use super::problem::ApiProblem;
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
 use super::request::{
-    Body, PathPart, ReadConsistency, commit_as, if_absent, if_match, request_id, unexpected,
+    PathParam, RawBody, ReadConsistency, commit_as, if_absent, if_match, request_id, unexpected,
 };
 use axum::Extension;
 use axum::extract::State;
@@ -15,20 +15,20 @@ use http::header::{CACHE_CONTROL, CONTENT_TYPE, ETAG, X_CONTENT_TYPE_OPTIONS};
 use http::{HeaderMap, HeaderValue};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::error_code::ErrorCode;
 
 /// `GET`: returns the value unchanged.
 pub(super) async fn get(
-    State(ports): State<Shared>,
-    PathPart(key): PathPart<LabelKey>,
+    State(ports): State<ApiState>,
+    PathParam(key): PathParam<LabelKey>,
     ReadConsistency(consistency): ReadConsistency,
-) -> Result<Response, ApiProblem> {
+) -> Result<Response, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let label = state
         .label(&key)
-        .ok_or_else(|| ApiProblem::new(ErrorCode::NotFound, "there is no label with this key"))?;
+        .ok_or_else(|| ApiError::new(ErrorCode::NotFound, "there is no label with this key"))?;
     let mut response = Bytes::copy_from_slice(label.value.as_bytes()).into_response();
     describe(response.headers_mut(), label.revision, "application/octet-stream");
     Ok(response)
@@ -36,18 +36,18 @@ pub(super) async fn get(
 
 /// `PUT`: writes the value if the condition holds.
 pub(super) async fn put(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(key): PathPart<LabelKey>,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(key): PathParam<LabelKey>,
     headers: HeaderMap,
-    Body(value): Body,
-) -> Result<Response, ApiProblem> {
+    RawBody(value): RawBody,
+) -> Result<Response, ApiError> {
     let condition = match (if_match(&headers)?, if_absent(&headers)?) {
         (None, false) => LabelCondition::Always,
         (Some(revision), false) => LabelCondition::Revision(revision),
         (None, true) => LabelCondition::Absent,
         (Some(_), true) => {
-            return Err(ApiProblem::bad_input("If-None-Match", "a label cannot both exist and be absent"));
+            return Err(ApiError::bad_input("If-None-Match", "a label cannot both exist and be absent"));
         }
     };
     let request = request_id(&ports, &caller, "PUT", key.as_str(), &headers)?;
@@ -57,21 +57,21 @@ pub(super) async fn put(
 
 /// `DELETE`: removes the label if the condition holds.
 pub(super) async fn remove(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(key): PathPart<LabelKey>,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(key): PathParam<LabelKey>,
     headers: HeaderMap,
-) -> Result<Response, ApiProblem> {
+) -> Result<Response, ApiError> {
     if if_absent(&headers)? {
-        return Err(ApiProblem::bad_input("If-None-Match", "an absent label cannot be removed"));
+        return Err(ApiError::bad_input("If-None-Match", "an absent label cannot be removed"));
     }
     let condition = if_match(&headers)?.map_or(LabelCondition::Always, LabelCondition::Revision);
     let request = request_id(&ports, &caller, "DELETE", key.as_str(), &headers)?;
     written(commit_as(&ports, request, caller.actor, Action::RemoveLabel { key, condition }).await?)
 }
 
-fn written(effect: Effect) -> Result<Response, ApiProblem> {
-    let Effect::Label(revision) = effect else { return Err(unexpected(&effect)) };
+fn written(effect: CommandEffect) -> Result<Response, ApiError> {
+    let CommandEffect::Label(revision) = effect else { return Err(unexpected(&effect)) };
     let mut response = format!("{{\"revision\":{revision}}}").into_response();
     describe(response.headers_mut(), revision, "application/json");
     Ok(response)

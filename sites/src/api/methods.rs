@@ -1,11 +1,11 @@
 //! `/api/v1/methods/…`: the credentials of one user, and the report of users who have only security questions. Names are in bodies,
 //! so that they do not get into logs of URLs.
 
-use super::Shared;
-use super::auth::Caller;
-use super::lines::lines;
-use super::problem::ApiProblem;
-use super::request::Body;
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::ndjson::lines;
+use super::problem::ApiError;
+use super::request::RawBody;
 use axum::extract::State;
 use axum::response::Response;
 use axum::{Extension, Json};
@@ -15,18 +15,18 @@ use passquorum_domain::types::ids::CredentialId;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::profiles::profile_tasks;
-use passquorum_sites_engine::profiles::user_methods::{self, UserMethods, UserPasscode, Which};
+use passquorum_sites_engine::profiles::user_methods::{self, CredentialSelection, UserMethods, UserPasscode};
 use serde::Deserialize;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Listing {
+struct ListMethodsRequest {
     name: String,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Removal {
+struct RemoveMethodsRequest {
     name: String,
     #[serde(default)]
     id: Option<CredentialId>,
@@ -34,21 +34,24 @@ struct Removal {
     all: bool,
 }
 
-pub(super) async fn list(State(ports): State<Shared>, body: Body) -> Result<Json<UserMethods>, ApiProblem> {
-    let Listing { name } = body.json()?;
+pub(super) async fn list(
+    State(ports): State<ApiState>,
+    body: RawBody,
+) -> Result<Json<UserMethods>, ApiError> {
+    let ListMethodsRequest { name } = body.json()?;
     Ok(Json(user_methods::list(&ports, &login_name(&name)?).await?))
 }
 
 pub(super) async fn remove(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<Json<UserMethods>, ApiProblem> {
-    let Removal { name, id, all } = body.json()?;
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<Json<UserMethods>, ApiError> {
+    let RemoveMethodsRequest { name, id, all } = body.json()?;
     let which = match (id, all) {
-        (Some(id), false) => Which::One(id),
-        (None, true) => Which::All,
-        _ => return Err(ApiProblem::bad_input("id", "give either the id of a method or \"all\": true")),
+        (Some(id), false) => CredentialSelection::One(id),
+        (None, true) => CredentialSelection::All,
+        _ => return Err(ApiError::bad_input("id", "give either the id of a method or \"all\": true")),
     };
     Ok(Json(user_methods::remove(&ports, &caller.actor, &login_name(&name)?, which).await?))
 }
@@ -62,31 +65,31 @@ struct PasscodeRequest {
 }
 
 pub(super) async fn passcode(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<Json<UserPasscode>, ApiProblem> {
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<Json<UserPasscode>, ApiError> {
     let PasscodeRequest { name, hours } = body.json()?;
     let life = Span::hours(hours.unwrap_or(1));
-    if !(Span::hours(1)..=Passcode::MOST_LIFE).contains(&life) {
-        return Err(ApiProblem::bad_input("hours", "give 1 to 168 hours"));
+    if !(Span::hours(1)..=Passcode::MAX_LIFETIME).contains(&life) {
+        return Err(ApiError::bad_input("hours", "give 1 to 168 hours"));
     }
     Ok(Json(user_methods::assign_passcode(&ports, &caller.actor, &login_name(&name)?, life).await?))
 }
 
 pub(super) async fn withdraw_passcode(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<Json<UserMethods>, ApiProblem> {
-    let Listing { name } = body.json()?;
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<Json<UserMethods>, ApiError> {
+    let ListMethodsRequest { name } = body.json()?;
     Ok(Json(user_methods::withdraw_passcode(&ports, &caller.actor, &login_name(&name)?).await?))
 }
 
 pub(super) async fn report(
-    State(ports): State<Shared>,
+    State(ports): State<ApiState>,
     Extension(app): Extension<App>,
-) -> Result<Response, ApiProblem> {
+) -> Result<Response, ApiError> {
     let config = ports.current_config().await?;
     let place = app.sources.count_users()?;
     Ok(lines(|line| async move {
@@ -95,6 +98,6 @@ pub(super) async fn report(
     }))
 }
 
-fn login_name(name: &str) -> Result<LoginName, ApiProblem> {
-    LoginName::parse(name.trim()).map_err(|error| ApiProblem::bad_input("name", error.to_string()))
+fn login_name(name: &str) -> Result<LoginName, ApiError> {
+    LoginName::parse(name.trim()).map_err(|error| ApiError::bad_input("name", error.to_string()))
 }

@@ -1,13 +1,13 @@
 //! Decides which addresses may monitor a node without a token: its own host, the other nodes' hosts if the registry has their IP
 //! addresses, and the networks in the configuration.
 
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::instance::Instance;
 use passquorum_domain::types::address::HostPort;
 use std::net::IpAddr;
 
 /// Whether a source may read the status and the metrics.
-pub(super) fn may_watch(state: &State, source: IpAddr) -> bool {
+pub(super) fn may_watch(state: &RealmState, source: IpAddr) -> bool {
     let source = source.to_canonical();
     let is_node = |instance: &Instance| !instance.is_removed() && address_of(instance) == Some(source);
     let is_named = || {

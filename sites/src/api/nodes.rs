@@ -1,15 +1,15 @@
 //! Lists and changes the realm's nodes.
 
-use super::Shared;
-use super::auth::Caller;
-use super::problem::ApiProblem;
-use super::request::{Body, Force, PathPart, ReadConsistency, commit_noted};
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
+use super::request::{ForceParam, PathParam, RawBody, ReadConsistency, commit_noted};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
 use passquorum_domain::ports::Consistency;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::instance::{Instance, InstanceStatus, Role};
+use passquorum_domain::state::instance::{Instance, InstanceStatus, NodeRole};
 use passquorum_domain::types::address::{HostPort, SiteUrl};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::NodeId;
@@ -19,10 +19,10 @@ use std::num::ParseIntError;
 use std::str::FromStr;
 
 #[derive(Serialize)]
-pub(super) struct Node {
+pub(super) struct NodeResponse {
     id: NodeId,
     name: String,
-    role: Role,
+    role: NodeRole,
     cluster_address: String,
     site_url: String,
     joined_at: Timestamp,
@@ -31,7 +31,7 @@ pub(super) struct Node {
     removed_at: Option<Timestamp>,
 }
 
-impl From<&Instance> for Node {
+impl From<&Instance> for NodeResponse {
     fn from(instance: &Instance) -> Self {
         Self {
             id: instance.id,
@@ -51,17 +51,17 @@ impl From<&Instance> for Node {
 
 /// `GET /api/v1/nodes`: all nodes by id, including removed ones.
 pub(super) async fn list(
-    State(ports): State<Shared>,
+    State(ports): State<ApiState>,
     ReadConsistency(consistency): ReadConsistency,
-) -> Result<Json<Vec<Node>>, ApiProblem> {
+) -> Result<Json<Vec<NodeResponse>>, ApiError> {
     let state = ports.consensus.read(consistency).await?;
-    Ok(Json(state.instances().map(Node::from).collect()))
+    Ok(Json(state.instances().map(NodeResponse::from).collect()))
 }
 
 /// A node id in a path.
-pub(super) struct NodeNumber(NodeId);
+pub(super) struct NodeIdParam(NodeId);
 
-impl FromStr for NodeNumber {
+impl FromStr for NodeIdParam {
     type Err = ParseIntError;
     fn from_str(text: &str) -> Result<Self, ParseIntError> {
         text.parse().map(|number| Self(NodeId(number)))
@@ -70,10 +70,10 @@ impl FromStr for NodeNumber {
 
 /// `POST /api/v1/nodes/{id}/promote`.
 pub(super) async fn promote(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(NodeNumber(node)): PathPart<NodeNumber>,
-) -> Result<StatusCode, ApiProblem> {
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
+) -> Result<StatusCode, ApiError> {
     tracing::info!(actor = ?caller.actor, %node, "promote a node");
     ports.membership.promote(node, caller.actor).await?;
     Ok(StatusCode::NO_CONTENT)
@@ -81,11 +81,11 @@ pub(super) async fn promote(
 
 /// `DELETE /api/v1/nodes/{id}`. With `?force=true` it also removes the last spare voter.
 pub(super) async fn remove(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(NodeNumber(node)): PathPart<NodeNumber>,
-    Force(removal): Force,
-) -> Result<StatusCode, ApiProblem> {
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
+    ForceParam(removal): ForceParam,
+) -> Result<StatusCode, ApiError> {
     tracing::info!(actor = ?caller.actor, %node, ?removal, "remove a node");
     ports.membership.remove(node, removal, caller.actor).await?;
     Ok(StatusCode::NO_CONTENT)
@@ -93,18 +93,18 @@ pub(super) async fn remove(
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Place {
+struct NewClusterAddress {
     cluster_address: HostPort,
 }
 
 /// `PUT /api/v1/nodes/{id}/address`, with `{"cluster_address": "host:port"}`.
 pub(super) async fn move_to(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(NodeNumber(node)): PathPart<NodeNumber>,
-    body: Body,
-) -> Result<StatusCode, ApiProblem> {
-    let Place { cluster_address } = body.json()?;
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
+    body: RawBody,
+) -> Result<StatusCode, ApiError> {
+    let NewClusterAddress { cluster_address } = body.json()?;
     tracing::info!(actor = ?caller.actor, %node, %cluster_address, "move a node");
     ports.membership.move_node(node, cluster_address, caller.actor).await?;
     Ok(StatusCode::NO_CONTENT)
@@ -118,15 +118,15 @@ struct NewSiteUrl {
 
 /// `PUT /api/v1/nodes/{id}/site-url`, with `{"url": "https://…"}`.
 pub(super) async fn set_site_url(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(NodeNumber(node)): PathPart<NodeNumber>,
-    body: Body,
-) -> Result<StatusCode, ApiProblem> {
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(NodeIdParam(node)): PathParam<NodeIdParam>,
+    body: RawBody,
+) -> Result<StatusCode, ApiError> {
     let NewSiteUrl { url } = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let instance = state.instance(node).filter(|instance| instance.is_active());
-    let none = || ApiProblem::new(ErrorCode::NotFound, format!("there is no active node {node}"));
+    let none = || ApiError::new(ErrorCode::NotFound, format!("there is no active node {node}"));
     let seen = instance.ok_or_else(none)?.site_url.clone();
     let detail = ports.seal_detail(&format!("node {node}: {seen} -> {url}"))?;
     commit_noted(&ports, caller.actor, Action::SetSiteUrl { node, seen, url }, Some(detail)).await?;
@@ -135,24 +135,24 @@ pub(super) async fn set_site_url(
 
 #[derive(Deserialize, Default)]
 #[serde(deny_unknown_fields)]
-struct Transfer {
+struct LeaderTransferRequest {
     #[serde(default)]
     to: Option<NodeId>,
 }
 
 #[derive(Serialize)]
-pub(super) struct Leader {
+pub(super) struct LeaderTransferResponse {
     leader: NodeId,
 }
 
 /// `POST /api/v1/leader/transfer`, with `{"to": id}`, `{}` or nothing.
 pub(super) async fn transfer_leader(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<Json<Leader>, ApiProblem> {
-    let transfer = if body.0.is_empty() { Transfer::default() } else { body.json()? };
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<Json<LeaderTransferResponse>, ApiError> {
+    let transfer = if body.0.is_empty() { LeaderTransferRequest::default() } else { body.json()? };
     tracing::info!(actor = ?caller.actor, to = ?transfer.to, "transfer leadership");
     let leader = ports.membership.transfer_leader(transfer.to, caller.actor).await?;
-    Ok(Json(Leader { leader }))
+    Ok(Json(LeaderTransferResponse { leader }))
 }

@@ -1,67 +1,70 @@
 //! `/api/v1/offline` and `/api/v1/computers`: the realm's keys for offline reset, and the computers that use them.
 
-use super::Shared;
-use super::auth::Caller;
-use super::problem::ApiProblem;
-use super::request::{Body, PathPart};
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
+use super::request::{PathParam, RawBody};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
 use passquorum_domain::directory::ComputerName;
-use passquorum_sites_engine::offline::fleet;
-use passquorum_sites_engine::offline::fleet::{ListedComputer, OfflineStatus};
+use passquorum_sites_engine::offline::management;
+use passquorum_sites_engine::offline::management::{ListedComputer, OfflineStatus};
 use serde::{Deserialize, Serialize};
 
 #[derive(Serialize)]
-pub(super) struct Made {
+pub(super) struct OfflineKeyResponse {
     fingerprint: String,
 }
 
 #[derive(Serialize)]
-pub(super) struct Computers {
+pub(super) struct ComputersResponse {
     computers: Vec<ListedComputer>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Revocation {
+struct RevokeComputerRequest {
     name: ComputerName,
     revoked: bool,
 }
 
-pub(super) async fn show(State(ports): State<Shared>) -> Result<Json<OfflineStatus>, ApiProblem> {
-    Ok(Json(fleet::status(&ports).await?))
+pub(super) async fn show(State(ports): State<ApiState>) -> Result<Json<OfflineStatus>, ApiError> {
+    Ok(Json(management::status(&ports).await?))
 }
 
 pub(super) async fn rotate(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-) -> Result<(StatusCode, Json<Made>), ApiProblem> {
-    Ok((StatusCode::CREATED, Json(Made { fingerprint: fleet::rotate(&ports, caller.actor).await? })))
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+) -> Result<(StatusCode, Json<OfflineKeyResponse>), ApiError> {
+    Ok((
+        StatusCode::CREATED,
+        Json(OfflineKeyResponse { fingerprint: management::rotate(&ports, caller.actor).await? }),
+    ))
 }
 
 pub(super) async fn retire(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(fingerprint): PathPart<String>,
-) -> Result<StatusCode, ApiProblem> {
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(fingerprint): PathParam<String>,
+) -> Result<StatusCode, ApiError> {
     if fingerprint.len() != 8 || !fingerprint.bytes().all(|digit| digit.is_ascii_hexdigit()) {
-        return Err(ApiProblem::bad_input("id", "a key's fingerprint has eight hexadecimal digits"));
+        return Err(ApiError::bad_input("id", "a key's fingerprint has eight hexadecimal digits"));
     }
-    fleet::retire(&ports, caller.actor, &fingerprint).await?;
+    management::retire(&ports, caller.actor, &fingerprint).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
-pub(super) async fn computers(State(ports): State<Shared>) -> Result<Json<Computers>, ApiProblem> {
-    Ok(Json(Computers { computers: fleet::computers(&ports).await? }))
+pub(super) async fn computers(State(ports): State<ApiState>) -> Result<Json<ComputersResponse>, ApiError> {
+    Ok(Json(ComputersResponse { computers: management::computers(&ports).await? }))
 }
 
 pub(super) async fn set_revoked(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<StatusCode, ApiProblem> {
-    let Revocation { name, revoked } = body.json()?;
-    fleet::set_revoked(&ports, caller.actor, &name, revoked).await?;
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<StatusCode, ApiError> {
+    let RevokeComputerRequest { name, revoked } = body.json()?;
+    management::set_revoked(&ports, caller.actor, &name, revoked).await?;
     Ok(StatusCode::NO_CONTENT)
 }

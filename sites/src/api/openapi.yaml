@@ -1,4 +1,4 @@
-# The operators' API. Written by hand; `sites/tests/sites/api/document.rs` holds its paths, methods, scopes and body limits
+# The operators' API. Written by hand; `sites/tests/sites/api/openapi.rs` holds its paths, methods, scopes and body limits
 # against the table of routes, and `ops/rig/openapi.py` drives a running realm by it. Keep the layout of `paths`: one
 # line for each path, method, `security` and `x-body-limit`.
 openapi: 3.1.0

@@ -1,10 +1,10 @@
 //! Questions about password rules: those of one user, the effect of a change, and the state of the domain controllers.
 //! The rules themselves are part of the configuration.
 
-use super::Shared;
+use super::ApiState;
 use super::config::no_realm;
-use super::problem::ApiProblem;
-use super::request::{Body, ReadConsistency};
+use super::problem::ApiError;
+use super::request::{RawBody, ReadConsistency};
 use super::users::name_in;
 use axum::extract::State;
 use axum::{Extension, Json};
@@ -13,46 +13,49 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::types::ids::RealmId;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::passwords::explained::RulesExplanation;
-use passquorum_sites_engine::passwords::what_if::Effect;
-use passquorum_sites_engine::passwords::{explained, what_if};
+use passquorum_sites_engine::passwords::explanation::RulesExplanation;
+use passquorum_sites_engine::passwords::what_if::PolicyChangeEffect;
+use passquorum_sites_engine::passwords::{explanation, what_if};
 use serde::{Deserialize, Serialize};
 
 /// `POST /api/v1/passwords/explain`.
 pub(super) async fn explain(
-    State(ports): State<Shared>,
-    body: Body,
-) -> Result<Json<RulesExplanation>, ApiProblem> {
-    Ok(Json(explained::explain(&ports, &name_in(&body)?).await?))
+    State(ports): State<ApiState>,
+    body: RawBody,
+) -> Result<Json<RulesExplanation>, ApiError> {
+    Ok(Json(explanation::explain(&ports, &name_in(&body)?).await?))
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct WhatIf {
+struct WhatIfRequest {
     group: DistinguishedName,
     /// The configuration as it would be.
     config: Box<RealmConfig>,
 }
 
 #[derive(Serialize)]
-pub(super) struct Effects {
-    effects: Vec<Effect>,
+pub(super) struct WhatIfResponse {
+    effects: Vec<PolicyChangeEffect>,
 }
 
 /// `POST /api/v1/passwords/what-if`.
-pub(super) async fn what_if(Extension(app): Extension<App>, body: Body) -> Result<Json<Effects>, ApiProblem> {
-    let WhatIf { group, config } = body.json()?;
+pub(super) async fn what_if(
+    Extension(app): Extension<App>,
+    body: RawBody,
+) -> Result<Json<WhatIfResponse>, ApiError> {
+    let WhatIfRequest { group, config } = body.json()?;
     let present = app.ports.current_config().await?;
-    let next = present.with(ConfigChange::Replace(config)).map_err(ApiProblem::invalid_config)?;
+    let next = present.with(ConfigChange::Replace(config)).map_err(ApiError::invalid_config)?;
     let effects = what_if::what_if(&app, &present, &next, &group).await?;
-    Ok(Json(Effects {
+    Ok(Json(WhatIfResponse {
         effects: effects
-            .ok_or_else(|| ApiProblem::bad_input("group", "no domain has this group".to_owned()))?,
+            .ok_or_else(|| ApiError::bad_input("group", "no domain has this group".to_owned()))?,
     }))
 }
 
 #[derive(Serialize)]
-pub(super) struct Controllers {
+pub(super) struct ControllersResponse {
     realm: RealmId,
     /// The certificate of the authority that signs the rules.
     authority: String,
@@ -61,12 +64,12 @@ pub(super) struct Controllers {
 
 /// `GET /api/v1/passwords/controllers`.
 pub(super) async fn controllers(
-    State(ports): State<Shared>,
+    State(ports): State<ApiState>,
     ReadConsistency(consistency): ReadConsistency,
-) -> Result<Json<Controllers>, ApiProblem> {
+) -> Result<Json<ControllersResponse>, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let realm = state.realm().ok_or_else(no_realm)?;
-    Ok(Json(Controllers {
+    Ok(Json(ControllersResponse {
         realm: realm.id,
         authority: realm.authority.clone(),
         domains: DomainControllers::of(&state),

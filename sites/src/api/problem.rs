@@ -3,40 +3,40 @@
 use axum::response::{IntoResponse, Response};
 use http::header::{CACHE_CONTROL, CONTENT_TYPE, RETRY_AFTER, WWW_AUTHENTICATE};
 use http::{HeaderValue, StatusCode};
-use passquorum_domain::config::Problem as FieldProblem;
+use passquorum_domain::config::ConfigProblem as FieldProblem;
 use passquorum_domain::ports::{
-    AdmissionError, BackupError, DirectoryError, DirectoryReason, KeyCareError, MembershipError,
+    AdmissionError, BackupError, DirectoryError, DirectoryErrorKind, KeyAdminError, MembershipError,
     ProposeError, ReadError, VaultError,
 };
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::configuration::legacy::LegacyError;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::self_service::refusal::ApiRefusal;
-use passquorum_sites_engine::visitor::session::KeptRun;
+use passquorum_sites_engine::visitor::session::SealedRun;
 use serde::Serialize;
 
 /// Why a request was refused.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ApiProblem {
+pub struct ApiError {
     pub status: StatusCode,
     pub code: ErrorCode,
     /// What was wrong with this request. Never contains a secret, nor text from a field for one.
     pub detail: String,
     /// Why the directory failed, if its remedy is more precise than that of the code.
-    pub directory: Option<DirectoryReason>,
+    pub directory: Option<DirectoryErrorKind>,
     /// The errors in single fields.
     pub fields: Vec<FieldProblem>,
     /// The present revision of the object, if a condition failed.
     pub current: Option<u64>,
     /// The run of a workflow after a failed step.
-    pub run: Option<KeptRun>,
+    pub run: Option<SealedRun>,
     /// The seconds to wait before the next try, if they are known.
     pub wait: Option<u64>,
 }
 
 #[derive(Serialize)]
-struct Body<'a> {
+struct ProblemBody<'a> {
     r#type: String,
     title: &'a str,
     status: u16,
@@ -48,10 +48,10 @@ struct Body<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     current: Option<u64>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    run: Option<&'a KeptRun>,
+    run: Option<&'a SealedRun>,
 }
 
-impl ApiProblem {
+impl ApiError {
     /// A refusal with the usual status of its code.
     pub fn new(code: ErrorCode, detail: impl Into<String>) -> Self {
         let status = status_of(code);
@@ -80,7 +80,7 @@ impl ApiProblem {
     }
 
     pub(super) fn remedy(&self) -> &'static str {
-        self.directory.map_or_else(|| self.code.remedy(), DirectoryReason::remedy)
+        self.directory.map_or_else(|| self.code.remedy(), DirectoryErrorKind::remedy)
     }
 
     pub(super) fn with_status(self, status: StatusCode) -> Self {
@@ -142,9 +142,9 @@ fn status_of(code: ErrorCode) -> StatusCode {
     }
 }
 
-impl IntoResponse for ApiProblem {
+impl IntoResponse for ApiError {
     fn into_response(self) -> Response {
-        let body = Body {
+        let body = ProblemBody {
             r#type: format!("urn:passquorum:problem:{}", self.code),
             title: self.code.meaning(),
             status: self.status.as_u16(),
@@ -172,33 +172,33 @@ impl IntoResponse for ApiProblem {
     }
 }
 
-impl From<Failure> for ApiProblem {
-    fn from(failure: Failure) -> Self {
+impl From<AppError> for ApiError {
+    fn from(failure: AppError) -> Self {
         let detail = failure.cause.clone().unwrap_or_else(|| failure.what().to_string());
         Self::new(failure.code, detail)
     }
 }
 
-impl From<ApiRefusal> for ApiProblem {
+impl From<ApiRefusal> for ApiError {
     fn from(refusal: ApiRefusal) -> Self {
         let ApiRefusal { code, what, fields, wait, run } = refusal;
         Self { fields, run, wait, ..Self::new(code, what) }
     }
 }
 
-impl From<ProposeError> for ApiProblem {
+impl From<ProposeError> for ApiError {
     fn from(error: ProposeError) -> Self {
         Self::new(error.code(), error.to_string())
     }
 }
 
-impl From<ReadError> for ApiProblem {
+impl From<ReadError> for ApiError {
     fn from(error: ReadError) -> Self {
         Self::new(error.code(), error.to_string())
     }
 }
 
-impl From<VaultError> for ApiProblem {
+impl From<VaultError> for ApiError {
     fn from(error: VaultError) -> Self {
         match error {
             VaultError::NoKey => Self::new(ErrorCode::Forbidden, format!("{error}; ask a node that does")),
@@ -207,19 +207,19 @@ impl From<VaultError> for ApiProblem {
     }
 }
 
-impl From<MembershipError> for ApiProblem {
+impl From<MembershipError> for ApiError {
     fn from(error: MembershipError) -> Self {
         Self::new(error.code(), error.to_string())
     }
 }
 
-impl From<KeyCareError> for ApiProblem {
-    fn from(error: KeyCareError) -> Self {
+impl From<KeyAdminError> for ApiError {
+    fn from(error: KeyAdminError) -> Self {
         Self::new(error.code(), error.to_string())
     }
 }
 
-impl From<AdmissionError> for ApiProblem {
+impl From<AdmissionError> for ApiError {
     fn from(error: AdmissionError) -> Self {
         match error {
             AdmissionError::BadRequest { field, message } => Self::bad_input(field, message),
@@ -229,20 +229,20 @@ impl From<AdmissionError> for ApiProblem {
     }
 }
 
-impl From<DirectoryError> for ApiProblem {
+impl From<DirectoryError> for ApiError {
     fn from(error: DirectoryError) -> Self {
         let problem = Self::new(error.reason.code(), format!("{error}; nothing was changed"));
         Self { directory: Some(error.reason), ..problem }
     }
 }
 
-impl From<LegacyError> for ApiProblem {
+impl From<LegacyError> for ApiError {
     fn from(error: LegacyError) -> Self {
         Self::new(error.code(), error.to_string())
     }
 }
 
-impl From<BackupError> for ApiProblem {
+impl From<BackupError> for ApiError {
     fn from(error: BackupError) -> Self {
         match error {
             BackupError::BadRecipient(message) => Self::bad_input("recipient", message),
@@ -252,7 +252,7 @@ impl From<BackupError> for ApiProblem {
     }
 }
 
-impl From<Rejection> for ApiProblem {
+impl From<Rejection> for ApiError {
     fn from(rejection: Rejection) -> Self {
         let problem = Self::new(rejection.code(), rejection.to_string());
         match rejection {
@@ -267,11 +267,11 @@ impl From<Rejection> for ApiProblem {
     }
 }
 
-pub(super) async fn no_such_route() -> ApiProblem {
-    ApiProblem::new(ErrorCode::NotFound, "the API has no such path")
+pub(super) async fn no_such_route() -> ApiError {
+    ApiError::new(ErrorCode::NotFound, "the API has no such path")
 }
 
-pub(super) async fn no_such_method() -> ApiProblem {
-    ApiProblem::new(ErrorCode::BadInput, "the path does not accept this method")
+pub(super) async fn no_such_method() -> ApiError {
+    ApiError::new(ErrorCode::BadInput, "the path does not accept this method")
         .with_status(StatusCode::METHOD_NOT_ALLOWED)
 }

@@ -1,11 +1,11 @@
 //! Tasks on many profiles, and the count of users. Each line of the answer reports the progress. A client that closes the connection
 //! stops the task, but changes that were made stay.
 
-use super::Shared;
-use super::auth::Caller;
-use super::lines::lines;
-use super::problem::ApiProblem;
-use super::request::Body;
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::ndjson::lines;
+use super::problem::ApiError;
+use super::request::RawBody;
 use axum::Extension;
 use axum::extract::rejection::QueryRejection;
 use axum::extract::{Query, State};
@@ -13,9 +13,9 @@ use axum::response::Response;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::app::source_limits::SourceLimits;
-use passquorum_sites_engine::hashing::Hasher;
+use passquorum_sites_engine::hashing::HashingPool;
 use passquorum_sites_engine::profiles::profile_tasks::{
-    self, AnswerHashing, Brought, Listener, RemovalSelection, Rewritten, TaskContext,
+    self, AnswerHashing, ImportedProfile, ProgressListener, RemovalSelection, RewriteHandling, TaskContext,
 };
 use passquorum_sites_engine::profiles::user_count;
 use serde::Deserialize;
@@ -25,7 +25,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 /// The body of `POST /api/v1/profiles/migrate`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Migration {
+struct MigrateProfilesRequest {
     /// The alias of the domain connection.
     domain: String,
     /// Also accept profiles that passquorum did not write last.
@@ -38,7 +38,7 @@ struct Migration {
 /// The body of `POST /api/v1/profiles/unregister`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Unregistration {
+struct UnregisterRequest {
     domain: String,
     who: RemovalSelection,
     /// Also remove profiles that this realm cannot decrypt.
@@ -51,8 +51,8 @@ struct Unregistration {
 /// The body of `POST /api/v1/profiles/import`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Import {
-    people: Vec<Brought>,
+struct ImportProfilesRequest {
+    people: Vec<ImportedProfile>,
     #[serde(default)]
     replace: bool,
     #[serde(default)]
@@ -60,58 +60,66 @@ struct Import {
 }
 
 pub(super) async fn migrate(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
     Extension(limits): Extension<TaskLimits>,
-    body: Body,
-) -> Result<Response, ApiProblem> {
-    let Migration { domain, accept_rewritten, dry_run } = body.json()?;
-    let rewritten = if accept_rewritten { Rewritten::Accepted } else { Rewritten::Left };
+    body: RawBody,
+) -> Result<Response, ApiError> {
+    let MigrateProfilesRequest { domain, accept_rewritten, dry_run } = body.json()?;
+    let rewritten = if accept_rewritten { RewriteHandling::Accept } else { RewriteHandling::Skip };
     let connection = connection(&*config(&ports).await?, &domain)?;
     let (context, place) = limits.context(ports, caller, dry_run)?;
     Ok(lines(|line| async move {
         let _place = place;
-        profile_tasks::migrate(&context, &connection, rewritten, Listener::new(line)).await
+        profile_tasks::migrate(&context, &connection, rewritten, ProgressListener::new(line)).await
     }))
 }
 
 pub(super) async fn unregister(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
     Extension(limits): Extension<TaskLimits>,
-    body: Body,
-) -> Result<Response, ApiProblem> {
-    let Unregistration { domain, who, unreadable, dry_run } = body.json()?;
+    body: RawBody,
+) -> Result<Response, ApiError> {
+    let UnregisterRequest { domain, who, unreadable, dry_run } = body.json()?;
     let connection = connection(&*config(&ports).await?, &domain)?;
     let (context, place) = limits.context(ports, caller, dry_run)?;
     Ok(lines(|line| async move {
         let _place = place;
-        profile_tasks::unregister(&context, &connection, &who, unreadable, Listener::new(line)).await
+        profile_tasks::unregister(&context, &connection, &who, unreadable, ProgressListener::new(line)).await
     }))
 }
 
 pub(super) async fn import(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
     Extension(limits): Extension<TaskLimits>,
-    body: Body,
-) -> Result<Response, ApiProblem> {
-    let Import { people, replace, dry_run } = body.secret_json()?;
+    body: RawBody,
+) -> Result<Response, ApiError> {
+    let ImportProfilesRequest { people, replace, dry_run } = body.secret_json()?;
     let config = config(&ports).await?;
     let (context, place) = limits.context(ports, caller, dry_run)?;
     Ok(lines(|line| async move {
         let _place = place;
-        profile_tasks::import(&context, &limits.hashing, &config, people, replace, Listener::new(line)).await
+        profile_tasks::import(
+            &context,
+            &limits.hashing,
+            &config,
+            people,
+            replace,
+            ProgressListener::new(line),
+        )
+        .await
     }))
 }
 
-async fn config(ports: &Shared) -> Result<Arc<RealmConfig>, ApiProblem> {
+async fn config(ports: &ApiState) -> Result<Arc<RealmConfig>, ApiError> {
     Ok(ports.current_config().await?)
 }
 
-fn connection(config: &RealmConfig, alias: &str) -> Result<DomainConnection, ApiProblem> {
+fn connection(config: &RealmConfig, alias: &str) -> Result<DomainConnection, ApiError> {
     let missing = || {
-        ApiProblem::new(ErrorCode::NotFound, format!("no domain connection with users has the alias {alias}"))
+        ApiError::new(ErrorCode::NotFound, format!("no domain connection with users has the alias {alias}"))
     };
     passquorum_text::named(config.user_connections(), |connection| &connection.alias, alias)
         .cloned()
@@ -128,13 +136,13 @@ pub(super) struct TaskLimits {
 
 impl TaskLimits {
     /// How many tasks a node runs at the same time.
-    const PLACES: usize = 2;
+    const MAX_CONCURRENT_TASKS: usize = 2;
 
     pub(super) fn new(sources: &SourceLimits) -> Self {
         let settings = sources.settings();
         Self {
-            hashing: AnswerHashing { hasher: Hasher::new(settings.hashing), cost: settings.answer_cost },
-            places: Arc::new(Semaphore::new(Self::PLACES)),
+            hashing: AnswerHashing { hasher: HashingPool::new(settings.hashing), cost: settings.answer_cost },
+            places: Arc::new(Semaphore::new(Self::MAX_CONCURRENT_TASKS)),
             sources: sources.clone(),
         }
     }
@@ -142,13 +150,13 @@ impl TaskLimits {
     /// Reserves a place for a task. Fails if all are taken.
     fn context(
         &self,
-        ports: Shared,
-        caller: Caller,
+        ports: ApiState,
+        caller: ApiCaller,
         dry_run: bool,
-    ) -> Result<(TaskContext, OwnedSemaphorePermit), ApiProblem> {
+    ) -> Result<(TaskContext, OwnedSemaphorePermit), ApiError> {
         let place = Arc::clone(&self.places).try_acquire_owned().map_err(|_| {
-            let detail = format!("{} such tasks run on this node already", Self::PLACES);
-            ApiProblem::new(ErrorCode::Busy, detail)
+            let detail = format!("{} such tasks run on this node already", Self::MAX_CONCURRENT_TASKS);
+            ApiError::new(ErrorCode::Busy, detail)
         })?;
         Ok((TaskContext { ports, actor: caller.actor, dry_run }, place))
     }
@@ -156,7 +164,7 @@ impl TaskLimits {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Counting {
+pub(super) struct UserCountParams {
     /// Whether to name the users who still have to register or update their profile.
     #[serde(default)]
     names: bool,
@@ -164,17 +172,17 @@ pub(super) struct Counting {
 
 /// `GET /api/v1/users/count?names=true`: how many users each policy serves, and how many of them have registered.
 pub(super) async fn count_users(
-    State(ports): State<Shared>,
+    State(ports): State<ApiState>,
     Extension(limits): Extension<TaskLimits>,
-    asked: Result<Query<Counting>, QueryRejection>,
-) -> Result<Response, ApiProblem> {
-    let Query(Counting { names }) =
-        asked.map_err(|_| ApiProblem::bad_input("query", "use names=true or nothing"))?;
+    asked: Result<Query<UserCountParams>, QueryRejection>,
+) -> Result<Response, ApiError> {
+    let Query(UserCountParams { names }) =
+        asked.map_err(|_| ApiError::bad_input("query", "use names=true or nothing"))?;
     let config = config(&ports).await?;
     let place = limits.sources.count_users()?;
     Ok(lines(|line| async move {
         let _place = place;
-        let naming = if names { user_count::Naming::ThoseToAct } else { user_count::Naming::Nobody };
+        let naming = if names { user_count::UserListMode::Pending } else { user_count::UserListMode::None };
         user_count::count(&ports, &config, None, naming, &line).await
     }))
 }

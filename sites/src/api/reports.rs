@@ -1,24 +1,24 @@
 //! `/api/v1/reports`: the reports of the Admin site, as JSON or as files. Filters are in the body, so that no name gets into logs of URLs.
 
-use super::auth::Caller;
-use super::problem::ApiProblem;
-use super::request::Body;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
+use super::request::RawBody;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use http::{HeaderName, HeaderValue, header};
 use passquorum_domain::config::ReportKind;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_reports::{ActionFilter, Cell, Query, Rows, Table};
+use passquorum_reports::{ActionFilter, ReportCell, ReportData, ReportQuery, RowRange};
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::profiles::census::{self, Census};
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::profiles::census::{self, CensusStatus};
 use passquorum_sites_engine::reports::filters::{self, FilterError, ReportFilters};
 use passquorum_sites_engine::reports::{self, FileFormat};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 /// A file has no place for a warning.
-const OUTDATED: HeaderName = HeaderName::from_static("passquorum-names-outdated");
+const NAMES_OUTDATED_HEADER: HeaderName = HeaderName::from_static("passquorum-names-outdated");
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -47,38 +47,35 @@ pub(super) async fn list() -> Json<Value> {
 
 pub(super) async fn run(
     Extension(app): Extension<App>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<Response, ApiProblem> {
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<Response, ApiError> {
     let ReportRequest { report, from, to, policy, domain, unit, action, name, file } = body.json()?;
     let ports = &app.ports;
     let config = app.ports.current_config().await?;
-    let refused = |error: FilterError| ApiProblem::bad_input(error.field, error.message);
+    let refused = |error: FilterError| ApiError::bad_input(error.field, error.message);
     if report.direction().is_none() && from.as_ref().or(to.as_ref()).is_some() {
-        return Err(ApiProblem::bad_input("from", "this report shows the present and has no period"));
+        return Err(ApiError::bad_input("from", "this report shows the present and has no period"));
     }
     let [from, to, policy, domain, unit, action] =
         [from, to, policy, domain, unit, action].map(Option::unwrap_or_default);
     let filters = ReportFilters { from, to, policy, domain, unit, action };
     let mut query = filters.query(report, &config, ports.now()).map_err(refused)?;
-    let unread = match census::soon(&app, census::FRESH).await {
-        Census::Fresh => None,
-        Census::UnderWay => {
-            return Err(ApiProblem::new(
-                ErrorCode::Busy,
-                "the directory is being read; try again in a minute",
-            ));
+    let unread = match census::soon(&app, census::MAX_CENSUS_AGE).await {
+        CensusStatus::Fresh => None,
+        CensusStatus::InProgress => {
+            return Err(ApiError::new(ErrorCode::Busy, "the directory is being read; try again in a minute"));
         }
-        Census::Failed(why) => {
+        CensusStatus::Failed(why) => {
             Some(format!("The directory could not be read, so users may be missing or outdated. {why}"))
         }
     };
     if let Some(name) = name {
         query.person = Some(filters::user_named(ports, &config, name.trim()).await?.map_err(refused)?);
     }
-    let table = reports::table(ports, &config, &query, Rows::FILE).await?;
+    let table = reports::table(ports, &config, &query, RowRange::FILE).await?;
     if table.has_more {
-        return Err(ApiProblem::bad_input("report", reports::too_long()));
+        return Err(ApiError::bad_input("report", reports::too_long()));
     }
     reports::record(
         ports,
@@ -91,18 +88,19 @@ pub(super) async fn run(
     let Some(file) = file else {
         let json =
             tokio::task::spawn_blocking(move || Json(as_json(&query, &table, &warnings)).into_response());
-        return Ok(json.await.map_err(Failure::internal)?);
+        return Ok(json.await.map_err(AppError::internal)?);
     };
     let name = format!("attachment; filename=\"{}\"", file.file_name(&query));
     let headers = [(header::CONTENT_TYPE, file.media_type()), (header::CONTENT_DISPOSITION, &name)];
-    let outdated = (!warnings.is_empty()).then_some([(OUTDATED, HeaderValue::from_static("yes"))]);
+    let outdated =
+        (!warnings.is_empty()).then_some([(NAMES_OUTDATED_HEADER, HeaderValue::from_static("yes"))]);
     Ok((headers, outdated, file.write(table).await?).into_response())
 }
 
-fn as_json(query: &Query, table: &Table, warnings: &[String]) -> Value {
-    let cell = |cell: &Cell| match cell {
-        Cell::Number(number) => Value::from(*number),
-        Cell::Text(_) | Cell::Time(_) => table.shown(cell).into(),
+fn as_json(query: &ReportQuery, table: &ReportData, warnings: &[String]) -> Value {
+    let cell = |cell: &ReportCell| match cell {
+        ReportCell::Number(number) => Value::from(*number),
+        ReportCell::Text(_) | ReportCell::Time(_) => table.shown(cell).into(),
     };
     let rows: Value = table.rows.iter().map(|row| row.iter().map(cell).collect::<Value>()).collect();
     json!({ "report": query.kind, "title": query.to_string(), "columns": table.columns, "rows": rows, "warnings": warnings })

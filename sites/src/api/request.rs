@@ -1,58 +1,58 @@
 //! Parses the common parts of requests, such as entity tags, idempotency keys and JSON bodies, and proposes their commands.
 
-use super::auth::Caller;
-use super::problem::ApiProblem;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
 use axum::extract::rejection::{BytesRejection, PathRejection};
 use axum::extract::{FromRequest, FromRequestParts, Path, Request};
 use bytes::Bytes;
 use http::header::{IF_MATCH, IF_NONE_MATCH};
 use http::request::Parts;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
-use passquorum_domain::ports::{Consistency, Removal, fresh_uuid};
+use passquorum_domain::ports::{Consistency, RemovalMode, fresh_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{RequestId, Revision};
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_sites_engine::ports::Ports;
 use serde::de::DeserializeOwned;
 use std::str::FromStr;
 
-const ABANDON: HeaderName = HeaderName::from_static("passquorum-abandon-former-profiles");
+const ABANDON_PROFILES_HEADER: HeaderName = HeaderName::from_static("passquorum-abandon-former-profiles");
 const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");
 
 /// The raw body, within the limit of its route.
-pub struct Body(pub Bytes);
+pub struct RawBody(pub Bytes);
 
-impl<S: Send + Sync> FromRequest<S> for Body {
-    type Rejection = ApiProblem;
+impl<S: Send + Sync> FromRequest<S> for RawBody {
+    type Rejection = ApiError;
 
-    async fn from_request(request: Request, state: &S) -> Result<Self, ApiProblem> {
+    async fn from_request(request: Request, state: &S) -> Result<Self, ApiError> {
         Bytes::from_request(request, state).await.map(Self).map_err(|rejection: BytesRejection| {
             if rejection.status() == StatusCode::PAYLOAD_TOO_LARGE {
-                ApiProblem::new(ErrorCode::TooLarge, "the body is larger than this path accepts")
+                ApiError::new(ErrorCode::TooLarge, "the body is larger than this path accepts")
             } else {
-                ApiProblem::new(ErrorCode::BadInput, "the body is incomplete")
+                ApiError::new(ErrorCode::BadInput, "the body is incomplete")
             }
         })
     }
 }
 
-impl Body {
+impl RawBody {
     /// Parses the body as JSON. An error names its place and unknown fields.
-    pub fn json<T: DeserializeOwned>(&self) -> Result<T, ApiProblem> {
+    pub fn json<T: DeserializeOwned>(&self) -> Result<T, ApiError> {
         self.parse_with(|json| serde_json::from_slice(json))
     }
 
     /// The same with the type's own parser.
-    pub(super) fn parse_with<T>(&self, parse: fn(&[u8]) -> serde_json::Result<T>) -> Result<T, ApiProblem> {
+    pub(super) fn parse_with<T>(&self, parse: fn(&[u8]) -> serde_json::Result<T>) -> Result<T, ApiError> {
         self.is_an_object()?;
-        parse(&self.0).map_err(|error| ApiProblem::bad_input("body", error.to_string()))
+        parse(&self.0).map_err(|error| ApiError::bad_input("body", error.to_string()))
     }
 
     /// The same for a body with a secret. An error names only its place.
-    pub fn secret_json<T: DeserializeOwned>(&self) -> Result<T, ApiProblem> {
+    pub fn secret_json<T: DeserializeOwned>(&self) -> Result<T, ApiError> {
         self.is_an_object()?;
         serde_json::from_slice(&self.0).map_err(|error| {
             let message = format!(
@@ -61,42 +61,45 @@ impl Body {
                 error.line(),
                 error.column()
             );
-            ApiProblem::bad_input("body", message)
+            ApiError::bad_input("body", message)
         })
     }
 
     /// Refuses lists. Serde would also read a struct from a list, by the order of its fields, and so misread a list as a request.
-    fn is_an_object(&self) -> Result<(), ApiProblem> {
+    fn is_an_object(&self) -> Result<(), ApiError> {
         match self.0.trim_ascii_start() {
             [b'{', ..] => Ok(()),
-            _ => Err(ApiProblem::bad_input("body", "send one JSON object, which starts with {")),
+            _ => Err(ApiError::bad_input("body", "send one JSON object, which starts with {")),
         }
     }
 }
 
 /// `passquorum-abandon-former-profiles: yes`: discards profiles that are still in a former attribute.
-pub(super) struct Abandon(pub(super) bool);
+pub(super) struct AbandonProfilesHeader(pub(super) bool);
 
-impl<S: Send + Sync> FromRequestParts<S> for Abandon {
-    type Rejection = ApiProblem;
+impl<S: Send + Sync> FromRequestParts<S> for AbandonProfilesHeader {
+    type Rejection = ApiError;
 
-    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, ApiProblem> {
-        match parts.headers.get(&ABANDON).map(HeaderValue::as_bytes) {
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, ApiError> {
+        match parts.headers.get(&ABANDON_PROFILES_HEADER).map(HeaderValue::as_bytes) {
             None => Ok(Self(false)),
             Some(b"yes") => Ok(Self(true)),
-            Some(_) => Err(ApiProblem::bad_input(ABANDON.as_str(), "send yes, or leave the header out")),
+            Some(_) => Err(ApiError::bad_input(
+                ABANDON_PROFILES_HEADER.as_str(),
+                "send yes, or leave the header out",
+            )),
         }
     }
 }
 
 /// The parsed parameter of a path.
-pub(super) struct PathPart<T>(pub(super) T);
+pub(super) struct PathParam<T>(pub(super) T);
 
-impl<T: FromStr, S: Send + Sync> FromRequestParts<S> for PathPart<T> {
-    type Rejection = ApiProblem;
+impl<T: FromStr, S: Send + Sync> FromRequestParts<S> for PathParam<T> {
+    type Rejection = ApiError;
 
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, ApiProblem> {
-        let refused = || ApiProblem::bad_input("path", "the path contains an invalid id or number");
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, ApiError> {
+        let refused = || ApiError::bad_input("path", "the path contains an invalid id or number");
         let Path(text): Path<String> =
             Path::from_request_parts(parts, state).await.map_err(|_: PathRejection| refused())?;
         text.parse().map(Self).map_err(|_| refused())
@@ -107,57 +110,57 @@ impl<T: FromStr, S: Send + Sync> FromRequestParts<S> for PathPart<T> {
 pub(super) struct ReadConsistency(pub(super) Consistency);
 
 impl<S: Send + Sync> FromRequestParts<S> for ReadConsistency {
-    type Rejection = ApiProblem;
+    type Rejection = ApiError;
 
-    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, ApiProblem> {
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, ApiError> {
         match parts.uri.query() {
             None | Some("" | "consistency=linearizable") => Ok(Self(Consistency::Linearizable)),
             Some("consistency=local") => Ok(Self(Consistency::Local)),
             Some(_) => {
-                Err(ApiProblem::bad_input("query", "use consistency=local, consistency=linearizable or none"))
+                Err(ApiError::bad_input("query", "use consistency=local, consistency=linearizable or none"))
             }
         }
     }
 }
 
 /// `?force=true`.
-pub(super) struct Force(pub(super) Removal);
+pub(super) struct ForceParam(pub(super) RemovalMode);
 
-impl<S: Send + Sync> FromRequestParts<S> for Force {
-    type Rejection = ApiProblem;
+impl<S: Send + Sync> FromRequestParts<S> for ForceParam {
+    type Rejection = ApiError;
 
-    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, ApiProblem> {
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, ApiError> {
         match parts.uri.query() {
-            None | Some("" | "force=false") => Ok(Self(Removal::Careful)),
-            Some("force=true") => Ok(Self(Removal::Forced)),
-            Some(_) => Err(ApiProblem::bad_input("query", "use force=true, force=false or none")),
+            None | Some("" | "force=false") => Ok(Self(RemovalMode::Safe)),
+            Some("force=true") => Ok(Self(RemovalMode::Forced)),
+            Some(_) => Err(ApiError::bad_input("query", "use force=true, force=false or none")),
         }
     }
 }
 
 /// The revision in `If-Match: "7"`. None without this header.
-pub fn if_match(headers: &HeaderMap) -> Result<Option<u64>, ApiProblem> {
+pub fn if_match(headers: &HeaderMap) -> Result<Option<u64>, ApiError> {
     let Some(value) = headers.get(IF_MATCH) else { return Ok(None) };
     let digits = value.to_str().ok().and_then(|text| text.trim().strip_prefix('"')?.strip_suffix('"'));
     match digits.map(str::parse) {
         Some(Ok(revision)) => Ok(Some(revision)),
-        _ => Err(ApiProblem::bad_input("If-Match", "use one revision in double quotes, as in an ETag")),
+        _ => Err(ApiError::bad_input("If-Match", "use one revision in double quotes, as in an ETag")),
     }
 }
 
 /// Whether the request has `If-None-Match: *`.
-pub fn if_absent(headers: &HeaderMap) -> Result<bool, ApiProblem> {
+pub fn if_absent(headers: &HeaderMap) -> Result<bool, ApiError> {
     match headers.get(IF_NONE_MATCH).map(|value| value.as_bytes()) {
         None => Ok(false),
         Some(b"*") => Ok(true),
-        Some(_) => Err(ApiProblem::bad_input("If-None-Match", "use * or leave the header out")),
+        Some(_) => Err(ApiError::bad_input("If-None-Match", "use * or leave the header out")),
     }
 }
 
 /// The revision on which an edit is based. Fails if it is missing.
-pub fn base_revision(headers: &HeaderMap) -> Result<Revision, ApiProblem> {
+pub fn base_revision(headers: &HeaderMap) -> Result<Revision, ApiError> {
     if_match(headers)?.map(Revision).ok_or_else(|| {
-        ApiProblem::bad_input(
+        ApiError::bad_input(
             "If-Match",
             "name the revision that the change is based on, as the ETag returned it",
         )
@@ -168,15 +171,15 @@ pub fn base_revision(headers: &HeaderMap) -> Result<Revision, ApiProblem> {
 /// The request id for an `Idempotency-Key`. It also depends on the caller, the method and the target. Without this header it is random.
 pub(super) fn request_id(
     ports: &Ports,
-    caller: &Caller,
+    caller: &ApiCaller,
     method: &str,
     target: &str,
     headers: &HeaderMap,
-) -> Result<RequestId, ApiProblem> {
+) -> Result<RequestId, ApiError> {
     let Some(key) = headers.get(IDEMPOTENCY_KEY) else { return Ok(fresh_request(ports)) };
     let key = key.as_bytes();
     if !(1..=200).contains(&key.len()) || !key.iter().all(u8::is_ascii_graphic) {
-        return Err(ApiProblem::bad_input("Idempotency-Key", "use 1 to 200 visible ASCII characters"));
+        return Err(ApiError::bad_input("Idempotency-Key", "use 1 to 200 visible ASCII characters"));
     }
     let holder = match &caller.actor {
         Actor::ApiToken(id) => id.0,
@@ -185,7 +188,7 @@ pub(super) fn request_id(
     // Method and target contain no NUL, so two different requests never give the same bytes.
     let named =
         [holder.as_bytes().as_slice(), method.as_bytes(), b"\0", target.as_bytes(), b"\0", key].concat();
-    let hash = ports.vault.keyed_hash(Purpose::Idempotency, &named)?.0;
+    let hash = ports.vault.keyed_hash(KeyPurpose::Idempotency, &named)?.0;
     let mut bytes = [0; 16];
     bytes.iter_mut().zip(hash).for_each(|(byte, from)| *byte = from);
     Ok(RequestId::Client(uuid::Builder::from_random_bytes(bytes).into_uuid()))
@@ -195,7 +198,7 @@ fn fresh_request(ports: &Ports) -> RequestId {
     RequestId::internal(ports.now(), fresh_uuid(ports.entropy.as_ref()))
 }
 
-pub(super) async fn commit(ports: &Ports, actor: Actor, action: Action) -> Result<Effect, ApiProblem> {
+pub(super) async fn commit(ports: &Ports, actor: Actor, action: Action) -> Result<CommandEffect, ApiError> {
     commit_as(ports, fresh_request(ports), actor, action).await
 }
 
@@ -205,7 +208,7 @@ pub(super) async fn commit_noted(
     actor: Actor,
     action: Action,
     detail: Option<Sealed>,
-) -> Result<Effect, ApiProblem> {
+) -> Result<CommandEffect, ApiError> {
     propose(ports, fresh_request(ports), actor, action, detail).await
 }
 
@@ -215,7 +218,7 @@ pub(super) async fn commit_as(
     request: RequestId,
     actor: Actor,
     action: Action,
-) -> Result<Effect, ApiProblem> {
+) -> Result<CommandEffect, ApiError> {
     propose(ports, request, actor, action, None).await
 }
 
@@ -225,13 +228,13 @@ async fn propose(
     actor: Actor,
     action: Action,
     detail: Option<Sealed>,
-) -> Result<Effect, ApiProblem> {
+) -> Result<CommandEffect, ApiError> {
     let command = Command { request, at: ports.clock.now(), actor, detail, action };
     Ok(ports.consensus.propose(command).await??)
 }
 
 /// The cluster returned the result of another kind of command. The cause is a defect or a node of another version.
-pub(super) fn unexpected(effect: &Effect) -> ApiProblem {
+pub(super) fn unexpected(effect: &CommandEffect) -> ApiError {
     tracing::error!(?effect, "the cluster answered a command with the effect of another kind of command");
-    ApiProblem::new(ErrorCode::Internal, "the cluster gave an answer that does not belong to the request")
+    ApiError::new(ErrorCode::Internal, "the cluster gave an answer that does not belong to the request")
 }

@@ -1,14 +1,14 @@
 //! Checks whether the access account of a domain connection has the necessary rights. It changes nothing.
 
-use super::Shared;
+use super::ApiState;
 use super::config::no_realm;
-use super::problem::ApiProblem;
-use super::request::{Body, PathPart};
+use super::problem::ApiError;
+use super::request::{PathParam, RawBody};
 use axum::Json;
 use axum::extract::State;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
-use passquorum_domain::ports::{Consistency, Right, RightsAsked, RightsReport};
+use passquorum_domain::ports::{AccessRight, Consistency, RightsQuery, RightsReport};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::{directory_names, unproven_roles};
@@ -17,7 +17,7 @@ use serde::Deserialize;
 /// Where to check the rights. Without any place, it is the OUs that the policies serve.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Places {
+struct CheckRightsRequest {
     #[serde(default)]
     below: Vec<DistinguishedName>,
     #[serde(default)]
@@ -28,15 +28,15 @@ struct Places {
 
 /// `POST /api/v1/connections/{id}/rights`.
 pub(super) async fn check(
-    State(ports): State<Shared>,
-    PathPart(id): PathPart<ConnectionId>,
-    body: Body,
-) -> Result<Json<RightsReport>, ApiProblem> {
-    let places: Places = body.json()?;
+    State(ports): State<ApiState>,
+    PathParam(id): PathParam<ConnectionId>,
+    body: RawBody,
+) -> Result<Json<RightsReport>, ApiError> {
+    let places: CheckRightsRequest = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let config = state.config().ok_or_else(no_realm)?;
     let realm = state.realm().map(|realm| realm.id);
-    let asked = RightsAsked { realm, ..asked(config, id, places)? };
+    let asked = RightsQuery { realm, ..asked(config, id, places)? };
     let directory = ports.directories.open(id).await?;
     let mut report = directory.rights(&asked).await?;
     if let Some((report, connection)) = report.as_mut().zip(config.connection(id)) {
@@ -46,25 +46,31 @@ pub(super) async fn check(
         report.warnings.extend(directory_names::missing(&ports, config, connection, None).await);
         let groups = unproven_roles::groups_to_check(config, connection);
         for notice in unproven_roles::notices(&*directory, &groups).await {
-            report.warnings.push(format!("{notice} {}", unproven_roles::REMEDY));
+            report.warnings.push(format!("{notice} {}", unproven_roles::REMEDY_TEXT));
         }
     }
-    report.map(Json).ok_or_else(|| ApiProblem::bad_input("path", "this connection has no access account"))
+    report.map(Json).ok_or_else(|| ApiError::bad_input("path", "this connection has no access account"))
 }
 
-fn is_for_profiles(right: &Right, connection: &DomainConnection) -> bool {
-    let (Right::Read(attribute) | Right::Write(attribute) | Right::KeepProfile(attribute)) = right else {
+fn is_for_profiles(right: &AccessRight, connection: &DomainConnection) -> bool {
+    let (AccessRight::Read(attribute) | AccessRight::Write(attribute) | AccessRight::KeepProfile(attribute)) =
+        right
+    else {
         return false;
     };
     *attribute == connection.profile_attribute
 }
 
-fn asked(config: &RealmConfig, id: ConnectionId, places: Places) -> Result<RightsAsked, ApiProblem> {
-    let absent = || ApiProblem::new(ErrorCode::NotFound, "there is no such connection");
+fn asked(
+    config: &RealmConfig,
+    id: ConnectionId,
+    places: CheckRightsRequest,
+) -> Result<RightsQuery, ApiError> {
+    let absent = || ApiError::new(ErrorCode::NotFound, "there is no such connection");
     let connection = config.connection(id).ok_or_else(absent)?;
-    let Places { mut below, users, containers } = places;
+    let CheckRightsRequest { mut below, users, containers } = places;
     let users = users.iter().map(|name| LoginName::parse(name)).collect::<Result<Vec<_>, _>>();
-    let users = users.map_err(|problem| ApiProblem::bad_input("users", problem.to_string()))?;
+    let users = users.map_err(|problem| ApiError::bad_input("users", problem.to_string()))?;
     if below.is_empty() && users.is_empty() {
         below = scopes(config, id);
         if let (true, DirectoryEndpoint::Ldaps(ldaps)) = (below.is_empty(), &connection.endpoint) {
@@ -73,7 +79,7 @@ fn asked(config: &RealmConfig, id: ConnectionId, places: Places) -> Result<Right
     }
     let mirror = config.general.mirror.as_ref().filter(|mirror| mirror.connection == id);
     let mirror = mirror.map(|mirror| mirror.container.clone());
-    Ok(RightsAsked { below, users, containers, mirror, profile_size: config.profile_size(id), realm: None })
+    Ok(RightsQuery { below, users, containers, mirror, profile_size: config.profile_size(id), realm: None })
 }
 
 /// The OUs that policies serve on this connection, without duplicates.

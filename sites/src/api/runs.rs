@@ -1,46 +1,46 @@
 //! `POST /api/v1/workflows/run` and `step`: workflows of the Self-Service site for programs that lead users through them.
 
-use super::auth::Caller;
-use super::problem::ApiProblem;
-use super::request::Body;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
+use super::request::RawBody;
 use crate::extract::source::source_of;
 use axum::extract::{FromRequest as _, Request};
 use axum::{Extension, Json};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::self_service::api::{ApiUser, Beginning, RunPosition};
+use passquorum_sites_engine::self_service::api::{ApiUser, RunPosition, StartRunRequest};
 use passquorum_sites_engine::visitor::Visitor;
 
 /// The visitor who talks to the program, and the body of the request.
 pub(super) async fn visitor_and_body(
     app: &App,
-    caller: &Caller,
+    caller: &ApiCaller,
     request: Request,
-) -> Result<(Visitor, Body), ApiProblem> {
+) -> Result<(Visitor, RawBody), ApiError> {
     let source = source_of(&request, &app.settings);
     let visitor = Visitor::of_program(&app.ports, &caller.actor, source)?;
-    Ok((visitor, Body::from_request(request, &()).await?))
+    Ok((visitor, RawBody::from_request(request, &()).await?))
 }
 
 pub(super) async fn begin(
     Extension(app): Extension<App>,
-    Extension(caller): Extension<Caller>,
+    Extension(caller): Extension<ApiCaller>,
     request: Request,
-) -> Result<Json<RunPosition>, ApiProblem> {
+) -> Result<Json<RunPosition>, ApiError> {
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
-    let beginning: Beginning = body.json()?;
+    let beginning: StartRunRequest = body.json()?;
     ApiUser::begin(&app, visitor, beginning).await.map(Json).map_err(|refusal| match refusal.code {
         // The types of the other fields are checked already, so the error is about the name.
-        ErrorCode::BadInput => ApiProblem::about("name", refusal.what),
+        ErrorCode::BadInput => ApiError::about("name", refusal.what),
         _ => refusal.into(),
     })
 }
 
 pub(super) async fn step(
     Extension(app): Extension<App>,
-    Extension(caller): Extension<Caller>,
+    Extension(caller): Extension<ApiCaller>,
     request: Request,
-) -> Result<Json<RunPosition>, ApiProblem> {
+) -> Result<Json<RunPosition>, ApiError> {
     let (visitor, body) = visitor_and_body(&app, &caller, request).await?;
     let taken = body.secret_json()?;
     Ok(Json(ApiUser::go_on(&app, visitor, taken).await?))

@@ -1,11 +1,11 @@
 //! `POST /api/v1/connections/{id}/selftest`: runs the directory's conformance suite in the connection's own domain.
 
-use super::Shared;
-use super::auth::Caller;
+use super::ApiState;
+use super::auth::ApiCaller;
 use super::config::no_realm;
-use super::lines::lines;
-use super::problem::ApiProblem;
-use super::request::{Body, PathPart};
+use super::ndjson::lines;
+use super::problem::ApiError;
+use super::request::{PathParam, RawBody};
 use async_trait::async_trait;
 use axum::Extension;
 use axum::extract::State;
@@ -14,7 +14,7 @@ use passquorum_domain::config::DirectoryEndpoint;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::{SelfTestListener, SelfTestOutcome, SelfTestRequest, SelfTestResult};
 use passquorum_domain::state::audit::AuditEvent;
-use passquorum_domain::state::controllers::{DomainStatus, Enforcement};
+use passquorum_domain::state::controllers::{DomainStatus, EnforcementStatus};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
 use serde::{Deserialize, Serialize};
@@ -22,7 +22,7 @@ use tokio::sync::mpsc;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Asked {
+struct RunSelfTestRequest {
     ou: DistinguishedName,
     account: String,
     password: String,
@@ -31,23 +31,23 @@ struct Asked {
 }
 
 #[derive(Serialize)]
-struct Line {
+struct SelfTestLine {
     #[serde(skip_serializing_if = "Option::is_none")]
     result: Option<SelfTestResult>,
     done: bool,
 }
 
-struct Listener {
-    lines: mpsc::Sender<Line>,
+struct StreamingListener {
+    lines: mpsc::Sender<SelfTestLine>,
     is_ok: bool,
 }
 
 #[async_trait]
-impl SelfTestListener for Listener {
+impl SelfTestListener for StreamingListener {
     async fn take(&mut self, result: SelfTestResult) -> bool {
         let has_failed = result.outcome == SelfTestOutcome::Failed;
         // A client that does not read must not keep the test's users alive.
-        let line = Line { result: Some(result), done: false };
+        let line = SelfTestLine { result: Some(result), done: false };
         let is_sent = self.lines.send_timeout(line, std::time::Duration::from_mins(1)).await.is_ok();
         self.is_ok &= is_sent && !has_failed;
         is_sent
@@ -55,25 +55,25 @@ impl SelfTestListener for Listener {
 }
 
 pub(super) async fn run(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(id): PathPart<ConnectionId>,
-    body: Body,
-) -> Result<Response, ApiProblem> {
-    let Asked { ou, account, password, controllers } = body.secret_json()?;
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(id): PathParam<ConnectionId>,
+    body: RawBody,
+) -> Result<Response, ApiError> {
+    let RunSelfTestRequest { ou, account, password, controllers } = body.secret_json()?;
     let password = password.into();
     let state = ports.current().await?;
     let config = state.config().ok_or_else(no_realm)?;
     let connection = config
         .connection(id)
-        .ok_or_else(|| ApiProblem::new(ErrorCode::NotFound, "there is no such connection"))?;
+        .ok_or_else(|| ApiError::new(ErrorCode::NotFound, "there is no such connection"))?;
     let DirectoryEndpoint::Ldaps(settings) = &connection.endpoint else {
-        return Err(ApiProblem::bad_input("path", "this connection has no domain controllers"));
+        return Err(ApiError::bad_input("path", "this connection has no domain controllers"));
     };
     if !ou.is_within(&settings.base) {
         let why =
             format!("the connection finds users below {} only; name an OU there", settings.base.as_str());
-        return Err(ApiProblem::bad_input("ou", why));
+        return Err(ApiError::bad_input("ou", why));
     }
     let note = format!("{} in {}, as {account}", connection.alias, ou.as_str());
     ports.record(caller.actor.clone(), AuditEvent::SelfTestBegun, None, &note).await?;
@@ -82,7 +82,7 @@ pub(super) async fn run(
     Ok(lines(|lines| async move {
         let entropy = &*ports.entropy;
         let request = SelfTestRequest { ou, creator: account, password, controllers, profile_size, entropy };
-        let mut listener = Listener { lines, is_ok: true };
+        let mut listener = StreamingListener { lines, is_ok: true };
         let tested = ports.directories.selftest(id, &request, &mut listener).await;
         if tested.is_ok() && has_filters {
             let state = ports.consensus.local();
@@ -94,7 +94,7 @@ pub(super) async fn run(
         ports.record(caller.actor, ended, None, &note).await?;
         tested?;
         // If this fails, the client is gone.
-        let _ = listener.lines.send(Line { result: None, done: true }).await;
+        let _ = listener.lines.send(SelfTestLine { result: None, done: true }).await;
         Ok(())
     }))
 }
@@ -119,11 +119,11 @@ pub fn filters(status: Option<&DomainStatus>) -> Vec<SelfTestResult> {
         }
         Some(status) => &status.controllers,
     };
-    let one = |name, enforcement: Enforcement| match enforcement {
-        Enforcement::Enforces => {
+    let one = |name, enforcement: EnforcementStatus| match enforcement {
+        EnforcementStatus::Enforces => {
             result(name, SelfTestOutcome::Passed, "it refused one password and accepted another")
         }
-        Enforcement::NotProved => {
+        EnforcementStatus::NotProved => {
             result(name, SelfTestOutcome::Skipped, "its agent reports the rules, but it gave no proof")
         }
         other => result(

@@ -1,22 +1,22 @@
 //! Makes a link to the set-up in the browser.
 
-use super::Shared;
-use super::auth::Caller;
-use super::problem::ApiProblem;
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
 use axum::extract::State;
 use axum::{Extension, Json};
 use passquorum_sites_engine::configuration::setup;
 use serde::Serialize;
 
 #[derive(Serialize)]
-pub(super) struct Link {
+pub(super) struct SetupLinkResponse {
     link: String,
 }
 
 /// `POST /api/v1/setup-link`.
 pub(super) async fn link(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-) -> Result<Json<Link>, ApiProblem> {
-    Ok(Json(Link { link: setup::another_link(&ports, caller.actor).await? }))
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+) -> Result<Json<SetupLinkResponse>, ApiError> {
+    Ok(Json(SetupLinkResponse { link: setup::another_link(&ports, caller.actor).await? }))
 }

@@ -1,6 +1,6 @@
 //! The status of the cluster and the realm's notices, as this node sees them. `passquorum status` prints both.
 
-use super::Shared;
+use super::ApiState;
 use axum::Json;
 use axum::extract::State;
 use passquorum_domain::ports::ClusterStatus;
@@ -8,11 +8,11 @@ use passquorum_domain::projections::findings::Finding;
 use passquorum_sites_engine::configuration::notices;
 
 /// `GET /api/v1/status`.
-pub(super) async fn show(State(ports): State<Shared>) -> Json<ClusterStatus> {
+pub(super) async fn show(State(ports): State<ApiState>) -> Json<ClusterStatus> {
     Json(ports.consensus.status())
 }
 
 /// `GET /api/v1/notices`.
-pub(super) async fn list_notices(State(ports): State<Shared>) -> Json<Vec<Finding>> {
+pub(super) async fn list_notices(State(ports): State<ApiState>) -> Json<Vec<Finding>> {
     Json(notices::list(&ports).await)
 }

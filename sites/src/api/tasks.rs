@@ -1,10 +1,10 @@
 //! Shows the daily tasks, and starts one at once.
 
-use super::Shared;
-use super::auth::Caller;
+use super::ApiState;
+use super::auth::ApiCaller;
 use super::config::no_realm;
-use super::problem::ApiProblem;
-use super::request::{Body, ReadConsistency};
+use super::problem::ApiError;
+use super::request::{RawBody, ReadConsistency};
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
@@ -13,9 +13,9 @@ use serde::{Deserialize, Serialize};
 
 /// `GET /api/v1/tasks`.
 pub(super) async fn show(
-    State(ports): State<Shared>,
+    State(ports): State<ApiState>,
     ReadConsistency(consistency): ReadConsistency,
-) -> Result<Json<TaskOverview>, ApiProblem> {
+) -> Result<Json<TaskOverview>, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let config = state.config().ok_or_else(no_realm)?;
     Ok(Json(TaskOverview::of(&state, config, ports.now())))
@@ -23,7 +23,7 @@ pub(super) async fn show(
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct RunRequest {
+struct RunTaskRequest {
     task: String,
     #[serde(default)]
     domain: Option<String>,
@@ -31,17 +31,17 @@ struct RunRequest {
 
 /// The number of tasks that will run.
 #[derive(Serialize)]
-pub(super) struct RequestedRuns {
+pub(super) struct RunTaskResponse {
     asked: usize,
 }
 
 /// `POST /api/v1/tasks/run`.
 pub(super) async fn run(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<(StatusCode, Json<RequestedRuns>), ApiProblem> {
-    let RunRequest { task, domain } = body.json()?;
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<(StatusCode, Json<RunTaskResponse>), ApiError> {
+    let RunTaskRequest { task, domain } = body.json()?;
     let asked = daily_tasks::ask(&ports, &caller.actor, &task, domain.as_deref()).await?;
-    Ok((StatusCode::ACCEPTED, Json(RequestedRuns { asked })))
+    Ok((StatusCode::ACCEPTED, Json(RunTaskResponse { asked })))
 }

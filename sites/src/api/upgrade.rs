@@ -1,8 +1,8 @@
 //! Finishes an upgrade: shows which feature level each node supports, and raises that of the realm.
 
-use super::Shared;
-use super::auth::Caller;
-use super::problem::ApiProblem;
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
 use axum::extract::State;
 use axum::{Extension, Json};
 use passquorum_domain::ports::UpgradeStatus;
@@ -10,21 +10,21 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use serde::Serialize;
 
 /// `GET /api/v1/upgrade`. It asks every node.
-pub(super) async fn show(State(ports): State<Shared>) -> Result<Json<UpgradeStatus>, ApiProblem> {
+pub(super) async fn show(State(ports): State<ApiState>) -> Result<Json<UpgradeStatus>, ApiError> {
     Ok(Json(ports.upgrades.upgrade_status().await?))
 }
 
 #[derive(Serialize)]
-pub(super) struct Finalised {
+pub(super) struct FinaliseResponse {
     level: FeatureLevel,
 }
 
 /// `POST /api/v1/upgrade/finalise`.
 pub(super) async fn finalise(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-) -> Result<Json<Finalised>, ApiProblem> {
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+) -> Result<Json<FinaliseResponse>, ApiError> {
     tracing::info!(actor = ?caller.actor, "finish the upgrade");
     let level = ports.upgrades.finalise_upgrade(caller.actor).await?;
-    Ok(Json(Finalised { level }))
+    Ok(Json(FinaliseResponse { level }))
 }

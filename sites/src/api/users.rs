@@ -1,14 +1,14 @@
 //! `/api/v1/users/…`: one user's standing and policy, and whether they can reset.
 
-use super::Shared;
-use super::auth::Caller;
-use super::problem::ApiProblem;
-use super::request::Body;
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
+use super::request::RawBody;
 use axum::extract::State;
 use axum::{Extension, Json};
 use http::StatusCode;
 use passquorum_domain::directory::LoginName;
-use passquorum_sites_engine::profiles::explained::{PolicyExplanation, explain};
+use passquorum_sites_engine::profiles::explanation::{PolicyExplanation, explain};
 use passquorum_sites_engine::users::standing::claims;
 use serde::Deserialize;
 
@@ -20,23 +20,23 @@ struct UserQuery {
 }
 
 /// The user whom a request asks about.
-pub(super) fn name_in(body: &Body) -> Result<LoginName, ApiProblem> {
+pub(super) fn name_in(body: &RawBody) -> Result<LoginName, ApiError> {
     let UserQuery { name } = body.json()?;
-    LoginName::parse(name.trim()).map_err(|error| ApiProblem::bad_input("name", error.to_string()))
+    LoginName::parse(name.trim()).map_err(|error| ApiError::bad_input("name", error.to_string()))
 }
 
 pub(super) async fn why(
-    State(ports): State<Shared>,
-    body: Body,
-) -> Result<Json<PolicyExplanation>, ApiProblem> {
+    State(ports): State<ApiState>,
+    body: RawBody,
+) -> Result<Json<PolicyExplanation>, ApiError> {
     Ok(Json(explain(&ports, &name_in(&body)?).await?))
 }
 
 pub(super) async fn forget_claim(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<StatusCode, ApiProblem> {
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<StatusCode, ApiError> {
     claims::forget(&ports, caller.actor, &name_in(&body)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -1,36 +1,36 @@
 //! Lists, adds, changes and removes webhooks. Their secrets come in clear; this node seals them before it proposes the change, and no
 //! answer contains them.
 
-use super::Shared;
-use super::auth::Caller;
+use super::ApiState;
+use super::auth::ApiCaller;
 use super::clear_password::ClearPassword;
 use super::config::{change_config, no_realm, tagged};
-use super::problem::ApiProblem;
-use super::request::{Body, PathPart, ReadConsistency, base_revision};
+use super::problem::ApiError;
+use super::request::{PathParam, RawBody, ReadConsistency, base_revision};
 use axum::extract::State;
 use axum::response::Response;
 use axum::{Extension, Json};
 use http::HeaderMap;
 use passquorum_domain::authentication::secret::SecretError;
-use passquorum_domain::config::{ConfigChange, GeneralSettings, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, GeneralSettings, RealmConfig};
 use passquorum_domain::ports::Consistency;
-use passquorum_domain::state::webhook::{WebhookFailure, WebhookStanding};
+use passquorum_domain::state::webhook::{WebhookFailure, WebhookStatus};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{Revision, WebhookId};
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::webhook::{
     EventGroup, ReceiverUrl, RecordDetail, RecordFormat, SigningKey, Webhook, WebhookUrl,
 };
-use passquorum_sites_engine::configuration::editing::{Edit, Passwords};
-use passquorum_sites_engine::configuration::service_secrets::{ClearSecret, SecretEdit, fill_credential};
+use passquorum_sites_engine::configuration::editing::{ConfigEdit, PasswordOrigin};
+use passquorum_sites_engine::configuration::service_secrets::{PlaintextSecret, SecretEdit, fill_credential};
 use passquorum_sites_engine::ports::Ports;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
 /// The delivery status of a webhook.
 #[derive(Serialize)]
-pub(super) struct Entry {
+pub(super) struct WebhookStatusView {
     id: WebhookId,
     name: String,
     waiting: usize,
@@ -38,8 +38,8 @@ pub(super) struct Entry {
     failure: Option<WebhookFailure>,
 }
 
-impl From<WebhookStanding<'_>> for Entry {
-    fn from(WebhookStanding { webhook, progress, waiting }: WebhookStanding<'_>) -> Self {
+impl From<WebhookStatus<'_>> for WebhookStatusView {
+    fn from(WebhookStatus { webhook, progress, waiting }: WebhookStatus<'_>) -> Self {
         Self {
             id: webhook.id,
             name: webhook.name.clone(),
@@ -52,12 +52,12 @@ impl From<WebhookStanding<'_>> for Entry {
 
 /// `GET /api/v1/webhooks`.
 pub(super) async fn list(
-    State(ports): State<Shared>,
+    State(ports): State<ApiState>,
     ReadConsistency(consistency): ReadConsistency,
-) -> Result<Response, ApiProblem> {
+) -> Result<Response, ApiError> {
     let state = ports.consensus.read(consistency).await?;
     let revision = state.config().map(|config| config.revision).unwrap_or_default();
-    Ok(tagged(revision, Json(state.webhooks().map(Entry::from).collect::<Vec<_>>())))
+    Ok(tagged(revision, Json(state.webhooks().map(WebhookStatusView::from).collect::<Vec<_>>())))
 }
 
 #[derive(Deserialize)]
@@ -90,12 +90,12 @@ struct NewWebhook {
 
 /// `PUT /api/v1/webhooks/{id}`: adds the webhook, or replaces the one with this id.
 pub(super) async fn put(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(id): PathPart<WebhookId>,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(id): PathParam<WebhookId>,
     headers: HeaderMap,
-    body: Body,
-) -> Result<Response, ApiProblem> {
+    body: RawBody,
+) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
     let NewWebhook {
         name,
@@ -111,15 +111,16 @@ pub(super) async fn put(
         token_scope,
         line_feed,
     } = body.secret_json()?;
-    let entered = match credential.map(ClearSecret::parse) {
+    let entered = match credential.map(PlaintextSecret::parse) {
         None => None,
-        Some(Err(SecretError::Empty)) => Some(SecretEdit::Removed),
-        Some(clear) => Some(SecretEdit::Clear(clear.map_err(|error| bad("credential", error))?)),
+        Some(Err(SecretError::Empty)) => Some(SecretEdit::Remove),
+        Some(clear) => Some(SecretEdit::Set(clear.map_err(|error| bad("credential", error))?)),
     };
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let present = state.config().ok_or_else(no_realm)?;
     let mut webhooks = present.general.webhooks.clone();
-    let url = Webhook::meant_url(&webhooks, id, &url).ok_or_else(|| bad("url", Webhook::NO_KEPT_URL))?;
+    let url =
+        Webhook::meant_url(&webhooks, id, &url).ok_or_else(|| bad("url", Webhook::NO_STORED_URL_MESSAGE))?;
     let secret = match secret {
         Some(_) if url.is_syslog() => {
             return Err(bad("secret", "syslog messages are not signed; leave it out"));
@@ -153,31 +154,36 @@ pub(super) async fn put(
 
 /// `DELETE /api/v1/webhooks/{id}`.
 pub(super) async fn remove(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    PathPart(id): PathPart<WebhookId>,
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    PathParam(id): PathParam<WebhookId>,
     headers: HeaderMap,
-) -> Result<Response, ApiProblem> {
+) -> Result<Response, ApiError> {
     let base = base_revision(&headers)?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let present = state.config().ok_or_else(no_realm)?;
     let mut webhooks = present.general.webhooks.clone();
     webhooks.retain(|webhook| webhook.id != id);
     if webhooks.len() == present.general.webhooks.len() {
-        return Err(ApiProblem::new(ErrorCode::NotFound, "there is no such webhook"));
+        return Err(ApiError::new(ErrorCode::NotFound, "there is no such webhook"));
     }
     change(&ports, caller, base, present, webhooks).await
 }
 
 async fn change(
     ports: &Ports,
-    caller: Caller,
+    caller: ApiCaller,
     base: Revision,
     present: &RealmConfig,
     webhooks: Vec<Webhook>,
-) -> Result<Response, ApiProblem> {
+) -> Result<Response, ApiError> {
     let change = ConfigChange::SetGeneral(GeneralSettings { webhooks, ..present.general.clone() });
-    change_config(ports, caller.actor, Edit::new(base, change, Passwords::Sent(BTreeSet::new()))).await
+    change_config(
+        ports,
+        caller.actor,
+        ConfigEdit::new(base, change, PasswordOrigin::Submitted(BTreeSet::new())),
+    )
+    .await
 }
 
 fn seal(
@@ -185,11 +191,11 @@ fn seal(
     id: WebhookId,
     url: &ReceiverUrl,
     ClearPassword(clear): &ClearPassword,
-) -> Result<Sealed, ApiProblem> {
+) -> Result<Sealed, ApiError> {
     let key = SigningKey::parse(clear.expose()).map_err(|error| bad("secret", error))?;
-    Ok(ports.vault.seal(Purpose::Webhook, &Webhook::context(id, url), key.as_bytes())?)
+    Ok(ports.vault.seal(KeyPurpose::Webhook, &Webhook::context(id, url), key.as_bytes())?)
 }
 
-fn bad(field: &str, message: impl ToString) -> ApiProblem {
-    ApiProblem::invalid_config(vec![Problem { field: field.to_owned(), message: message.to_string() }])
+fn bad(field: &str, message: impl ToString) -> ApiError {
+    ApiError::invalid_config(vec![ConfigProblem { field: field.to_owned(), message: message.to_string() }])
 }

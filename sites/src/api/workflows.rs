@@ -1,44 +1,44 @@
 //! Exports workflows for another realm, and shows what an import from another realm would change. `POST /api/v1/config/changes` then
 //! makes the change, like any other.
 
-use super::Shared;
-use super::auth::Caller;
-use super::problem::ApiProblem;
-use super::request::Body;
+use super::ApiState;
+use super::auth::ApiCaller;
+use super::problem::ApiError;
+use super::request::RawBody;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::{Extension, Json};
 use http::header::{CACHE_CONTROL, CONTENT_TYPE};
 use passquorum_domain::config::{
-    ConfigChange, MissingQuestions, ObjectDifference, Problem, RealmConfig, differences,
+    ConfigChange, ConfigProblem, MissingQuestionsError, ObjectDifference, RealmConfig, differences,
 };
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::ports::{BundleError, Consistency, Fingerprint, Signer};
+use passquorum_domain::ports::{BundleError, BundleSigner, CaFingerprint, Consistency};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{PolicyId, Revision, WorkflowId};
-use passquorum_sites_engine::configuration::editing::{Draft, Edit, Passwords};
-use passquorum_sites_engine::configuration::{bundles, saving, scripts};
+use passquorum_sites_engine::configuration::editing::{ConfigEdit, DraftEdit, PasswordOrigin};
+use passquorum_sites_engine::configuration::{bundles, save_warnings, scripts};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
-fn find(config: &RealmConfig, id: PolicyId) -> Result<&ManagementPolicy, ApiProblem> {
-    config.policy(id).ok_or_else(|| ApiProblem::new(ErrorCode::NotFound, "there is no such policy"))
+fn find(config: &RealmConfig, id: PolicyId) -> Result<&ManagementPolicy, ApiError> {
+    config.policy(id).ok_or_else(|| ApiError::new(ErrorCode::NotFound, "there is no such policy"))
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Export {
+struct ExportWorkflowsRequest {
     policy: PolicyId,
     workflows: BTreeSet<WorkflowId>,
 }
 
 /// `POST /api/v1/workflows/export`.
 pub(super) async fn export(
-    State(ports): State<Shared>,
-    Extension(caller): Extension<Caller>,
-    body: Body,
-) -> Result<Response, ApiProblem> {
-    let Export { policy, workflows } = body.json()?;
+    State(ports): State<ApiState>,
+    Extension(caller): Extension<ApiCaller>,
+    body: RawBody,
+) -> Result<Response, ApiError> {
+    let ExportWorkflowsRequest { policy, workflows } = body.json()?;
     let config = ports.current_config().await?;
     let text = bundles::export(&ports, caller.actor, find(&config, policy)?, &workflows).await?;
     Ok(([(CONTENT_TYPE, "application/toml"), (CACHE_CONTROL, "no-store")], text).into_response())
@@ -46,17 +46,17 @@ pub(super) async fn export(
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Import {
+struct ImportWorkflowsRequest {
     policy: PolicyId,
     bundle: String,
     /// The fingerprint of the other realm's certificate authority, if the bundle is not from this realm.
     #[serde(default)]
-    trust: Option<Fingerprint>,
+    trust: Option<CaFingerprint>,
 }
 
 #[derive(Serialize)]
-pub(super) struct Plan {
-    signer: Signer,
+pub(super) struct ImportPlanResponse {
+    signer: BundleSigner,
     /// The revision on which the change is based.
     base: Revision,
     change: ConfigChange,
@@ -65,8 +65,11 @@ pub(super) struct Plan {
 }
 
 /// `POST /api/v1/workflows/plan`. It changes nothing.
-pub(super) async fn plan(State(ports): State<Shared>, body: Body) -> Result<Json<Plan>, ApiProblem> {
-    let Import { policy, bundle, trust } = body.json()?;
+pub(super) async fn plan(
+    State(ports): State<ApiState>,
+    body: RawBody,
+) -> Result<Json<ImportPlanResponse>, ApiError> {
+    let ImportWorkflowsRequest { policy, bundle, trust } = body.json()?;
     let state = ports.consensus.read(Consistency::Linearizable).await?;
     let present = state.config().ok_or_else(super::config::no_realm)?;
     let policy = find(present, policy)?;
@@ -74,11 +77,11 @@ pub(super) async fn plan(State(ports): State<Shared>, body: Body) -> Result<Json
     let base = present.revision;
     let policy = policy.with_workflows(bundle.contents)?;
     let change = ConfigChange::PutPolicy(Box::new(policy));
-    let edit = Edit::new(base, change, Passwords::SealedHere);
-    let judged = Draft::of(&ports, edit).await?.judge(&ports).await?;
+    let edit = ConfigEdit::new(base, change, PasswordOrigin::SealedHere);
+    let judged = DraftEdit::of(&ports, edit).await?.judge(&ports).await?;
     let mut warnings = Vec::from_iter(scripts::not_allowed(&ports, &judged.present, &judged.next));
-    warnings.extend(saving::weaker_ways(&ports, &judged.present, &judged.next));
-    Ok(Json(Plan {
+    warnings.extend(save_warnings::weaker_ways(&ports, &judged.present, &judged.next));
+    Ok(Json(ImportPlanResponse {
         signer: bundle.signer,
         base,
         differences: differences(&judged.present, &judged.next),
@@ -87,18 +90,18 @@ pub(super) async fn plan(State(ports): State<Shared>, body: Body) -> Result<Json
     }))
 }
 
-impl From<MissingQuestions> for ApiProblem {
-    fn from(missing: MissingQuestions) -> Self {
-        Self::invalid_config(vec![Problem { field: "bundle".to_owned(), message: missing.to_string() }])
+impl From<MissingQuestionsError> for ApiError {
+    fn from(missing: MissingQuestionsError) -> Self {
+        Self::invalid_config(vec![ConfigProblem { field: "bundle".to_owned(), message: missing.to_string() }])
     }
 }
 
-impl From<BundleError> for ApiProblem {
+impl From<BundleError> for ApiError {
     fn from(error: BundleError) -> Self {
         match error {
-            BundleError::NotSigned(_) => Self::new(ErrorCode::Internal, error.to_string()),
-            BundleError::Stranger(_) => Self::bad_input("trust", error.to_string()),
-            BundleError::Unsigned | BundleError::Changed | BundleError::Unreadable(_) => {
+            BundleError::SigningFailed(_) => Self::new(ErrorCode::Internal, error.to_string()),
+            BundleError::UntrustedSigner(_) => Self::bad_input("trust", error.to_string()),
+            BundleError::Unsigned | BundleError::BadSignature | BundleError::Unreadable(_) => {
                 Self::bad_input("bundle", error.to_string())
             }
         }

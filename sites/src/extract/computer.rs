@@ -8,13 +8,13 @@ use axum::extract::FromRequestParts;
 use http::Uri;
 use http::request::Parts;
 use passquorum_domain::directory::ClientController;
-use passquorum_sites_engine::offline::{CHALLENGE, COMPUTER};
-use passquorum_sites_engine::self_service::tasks::CONTROLLER;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::offline::{CHALLENGE_FIELD, COMPUTER_FIELD};
+use passquorum_sites_engine::self_service::tasks::CONTROLLER_FIELD;
+use passquorum_sites_engine::visitor::FormData;
 use std::convert::Infallible;
 
 #[derive(Debug, Clone, Default)]
-pub struct Computer {
+pub struct ComputerParams {
     controller: Option<ClientController>,
     /// Present in an offline reset.
     pub(crate) offline: Option<OfflineFields>,
@@ -27,19 +27,19 @@ pub(crate) struct OfflineFields {
     pub(crate) challenge: String,
 }
 
-impl Computer {
+impl ComputerParams {
     pub fn of(uri: &Uri) -> Self {
         let pairs = form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes());
         Self::in_form(&pairs.into_owned().collect::<Vec<_>>().into())
     }
 
-    pub(crate) fn in_form(form: &Form) -> Self {
+    pub(crate) fn in_form(form: &FormData) -> Self {
         let short = |text: &str| text.chars().filter(|letter| !letter.is_control()).take(64).collect();
-        let offline = form.text(CHALLENGE).map(|challenge| OfflineFields {
-            computer: short(form.text(COMPUTER).unwrap_or("")),
+        let offline = form.text(CHALLENGE_FIELD).map(|challenge| OfflineFields {
+            computer: short(form.text(COMPUTER_FIELD).unwrap_or("")),
             challenge: short(challenge),
         });
-        Self { controller: form.text(CONTROLLER).and_then(ClientController::parse), offline }
+        Self { controller: form.text(CONTROLLER_FIELD).and_then(ClientController::parse), offline }
     }
 
     /// The same as the beginning of an offline reset.
@@ -55,9 +55,9 @@ impl Computer {
     /// The query string for a URL, with its `?`, or empty.
     pub fn query(&self) -> String {
         let mut query = form_urlencoded::Serializer::new(String::new());
-        query.extend_pairs(self.controller.iter().map(|named| (CONTROLLER, named.as_str())));
+        query.extend_pairs(self.controller.iter().map(|named| (CONTROLLER_FIELD, named.as_str())));
         if let Some(OfflineFields { computer, challenge }) = &self.offline {
-            query.append_pair(COMPUTER, computer).append_pair(CHALLENGE, challenge);
+            query.append_pair(COMPUTER_FIELD, computer).append_pair(CHALLENGE_FIELD, challenge);
         }
         let query = query.finish();
         if query.is_empty() { query } else { format!("?{query}") }
@@ -69,7 +69,7 @@ impl Computer {
     }
 }
 
-impl<S: Send + Sync> FromRequestParts<S> for Computer {
+impl<S: Send + Sync> FromRequestParts<S> for ComputerParams {
     type Rejection = Infallible;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Infallible> {

@@ -4,25 +4,25 @@
 
 use cookie::{Cookie, SameSite};
 use http::{HeaderMap, HeaderValue, header};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::language::Language;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
-use passquorum_sites_engine::visitor::session::{BrowserId, KeptRun, SealedCookie, Staff};
+use passquorum_sites_engine::visitor::session::{BrowserId, SealedCookie, SealedRun, StaffSession};
 
-const BROWSER: &str = "__Host-pq-browser";
+const BROWSER_COOKIE: &str = "__Host-pq-browser";
 /// The maximum that browsers accept.
-const BROWSER_KEPT: time::Duration = time::Duration::days(400);
+const BROWSER_COOKIE_TTL: time::Duration = time::Duration::days(400);
 /// The cookie with the language that a visitor chose.
-const LANGUAGE: &str = "__Host-pq-language";
-const LANGUAGE_KEPT: time::Duration = time::Duration::days(365);
-const RETURN: &str = "__Host-pq-return";
-const RETURN_KEPT: time::Duration = time::Duration::minutes(15);
+const LANGUAGE_COOKIE: &str = "__Host-pq-language";
+const LANGUAGE_COOKIE_TTL: time::Duration = time::Duration::days(365);
+const RETURN_COOKIE: &str = "__Host-pq-return";
+const RETURN_COOKIE_TTL: time::Duration = time::Duration::minutes(15);
 /// The maximum length of a path to return to. Those of the routes are shorter.
-const RETURN_MAX: usize = 160;
+const MAX_RETURN_PATH_LEN: usize = 160;
 /// The value of the progress cookie after its run has ended.
-const ENDED: &str = "ended";
+const RUN_ENDED_VALUE: &str = "ended";
 
 /// The value of the request's cookie with this name.
 pub(crate) fn value<'h>(headers: &'h HeaderMap, name: &str) -> Option<&'h str> {
@@ -37,15 +37,15 @@ pub(crate) fn value<'h>(headers: &'h HeaderMap, name: &str) -> Option<&'h str> {
 
 /// The browser's id.
 pub(crate) fn browser(headers: &HeaderMap) -> Option<BrowserId> {
-    BrowserId::parse(value(headers, BROWSER)?)
+    BrowserId::parse(value(headers, BROWSER_COOKIE)?)
 }
 
 /// Sets the browser's id. `SameSite=Lax`, so that a link from a mail arrives with the same id. It outlives the browser's session only if
 /// the realm remembers browsers.
 pub(crate) fn set_browser(ports: &Ports, browser: BrowserId) -> HeaderValue {
-    let mut cookie = build(BROWSER, browser.text(), SameSite::Lax);
+    let mut cookie = build(BROWSER_COOKIE, browser.text(), SameSite::Lax);
     if ports.local_config().is_some_and(|config| config.remembers_browsers()) {
-        cookie.set_max_age(BROWSER_KEPT);
+        cookie.set_max_age(BROWSER_COOKIE_TTL);
     }
     header_value(&cookie)
 }
@@ -56,37 +56,48 @@ pub(crate) fn set_sealed(cookie: SealedCookie, sealed: String) -> HeaderValue {
 }
 
 /// The run in the progress cookie, still sealed.
-pub(crate) fn run(headers: &HeaderMap) -> Option<KeptRun> {
+pub(crate) fn run(headers: &HeaderMap) -> Option<SealedRun> {
     let held = value(headers, SealedCookie::Progress.name())?;
-    Some(KeptRun(held.to_owned())).filter(KeptRun::is_whole)
+    Some(SealedRun(held.to_owned())).filter(SealedRun::is_whole)
 }
 
 /// Stores a run in the progress cookie.
-pub(crate) fn set_run(run: KeptRun) -> Result<HeaderValue, Failure> {
+pub(crate) fn set_run(run: SealedRun) -> Result<HeaderValue, AppError> {
     if !run.is_whole() {
-        return Err(Failure::internal("a run that is to be kept is no sealed value"));
+        return Err(AppError::internal("a run that is to be kept is no sealed value"));
     }
     Ok(set_sealed(SealedCookie::Progress, run.0))
 }
 
 /// Replaces the run with a marker, so that a window that still shows one of its pages can report the end.
 pub(crate) fn end_run() -> HeaderValue {
-    set_sealed(SealedCookie::Progress, ENDED.to_owned())
+    set_sealed(SealedCookie::Progress, RUN_ENDED_VALUE.to_owned())
 }
 
 /// Whether a run of this browser was ended, and none has begun since.
 pub(crate) fn has_ended_run(headers: &HeaderMap) -> bool {
-    value(headers, SealedCookie::Progress.name()) == Some(ENDED)
+    value(headers, SealedCookie::Progress.name()) == Some(RUN_ENDED_VALUE)
 }
 
 /// Who is signed in with this browser on a site, as far as this node knows.
-pub(crate) fn staff(ports: &Ports, browser: BrowserId, headers: &HeaderMap, site: Site) -> Option<Staff> {
-    Staff::open(ports, browser, value(headers, Staff::cookie(site).name())?, site)
+pub(crate) fn staff(
+    ports: &Ports,
+    browser: BrowserId,
+    headers: &HeaderMap,
+    site: Site,
+) -> Option<StaffSession> {
+    StaffSession::open(ports, browser, value(headers, StaffSession::cookie(site).name())?, site)
 }
 
 /// Whether this state knows that the browser's session has ended.
-pub(crate) fn has_ended(ports: &Ports, state: &State, headers: &HeaderMap, staff: &Staff) -> bool {
-    value(headers, Staff::cookie(staff.site).name()).is_none_or(|held| staff.has_ended(ports, state, held))
+pub(crate) fn has_ended(
+    ports: &Ports,
+    state: &RealmState,
+    headers: &HeaderMap,
+    staff: &StaffSession,
+) -> bool {
+    value(headers, StaffSession::cookie(staff.site).name())
+        .is_none_or(|held| staff.has_ended(ports, state, held))
 }
 
 /// The sign-in of this browser that waits for a factor, still sealed.
@@ -97,40 +108,40 @@ pub(crate) fn pending(headers: &HeaderMap) -> Option<&str> {
 /// Remembers the page of the Admin site to return to after a sign-in. `SameSite=Lax`, since an issuer may send the browser back.
 pub(crate) fn set_return(path: &str) -> Option<HeaderValue> {
     is_admin_path(path).then(|| {
-        let mut cookie = build(RETURN, path.to_owned(), SameSite::Lax);
-        cookie.set_max_age(RETURN_KEPT);
+        let mut cookie = build(RETURN_COOKIE, path.to_owned(), SameSite::Lax);
+        cookie.set_max_age(RETURN_COOKIE_TTL);
         header_value(&cookie)
     })
 }
 
 /// The page of the Admin site to return to after a sign-in.
 pub(crate) fn return_path(headers: &HeaderMap) -> Option<&str> {
-    value(headers, RETURN).filter(|path| is_admin_path(path))
+    value(headers, RETURN_COOKIE).filter(|path| is_admin_path(path))
 }
 
 pub(crate) fn clear_return() -> HeaderValue {
-    cleared(RETURN)
+    cleared(RETURN_COOKIE)
 }
 
 fn is_admin_path(path: &str) -> bool {
     path.starts_with("/admin/")
-        && path.len() <= RETURN_MAX
+        && path.len() <= MAX_RETURN_PATH_LEN
         && path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_".contains(&byte))
 }
 
 /// Clears the session cookie.
 pub(crate) fn sign_out(site: Site) -> HeaderValue {
-    cleared(Staff::cookie(site).name())
+    cleared(StaffSession::cookie(site).name())
 }
 
 /// Ends the session that a browser carries, on every node.
 pub(crate) async fn end_session(
     ports: &Ports,
     headers: &HeaderMap,
-    staff: &Staff,
+    staff: &StaffSession,
     why: &str,
-) -> Result<(), Failure> {
-    match value(headers, Staff::cookie(staff.site).name()) {
+) -> Result<(), AppError> {
+    match value(headers, StaffSession::cookie(staff.site).name()) {
         Some(held) => staff.end(ports, held, why).await,
         None => Ok(()),
     }
@@ -138,14 +149,14 @@ pub(crate) async fn end_session(
 
 /// Stores the language that a visitor chose.
 pub(crate) fn set_language(language: &Language) -> HeaderValue {
-    let mut cookie = build(LANGUAGE, language.to_string(), SameSite::Lax);
-    cookie.set_max_age(LANGUAGE_KEPT);
+    let mut cookie = build(LANGUAGE_COOKIE, language.to_string(), SameSite::Lax);
+    cookie.set_max_age(LANGUAGE_COOKIE_TTL);
     header_value(&cookie)
 }
 
 /// The language that a visitor chose before.
 pub(crate) fn language(headers: &HeaderMap) -> Option<Language> {
-    value(headers, LANGUAGE)?.parse().ok()
+    value(headers, LANGUAGE_COOKIE)?.parse().ok()
 }
 
 /// Sets a cookie that the browser does not send with requests from other sites.

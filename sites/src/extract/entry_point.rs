@@ -11,11 +11,11 @@ pub(crate) enum EntryPoint {
     /// The small window of a logon screen. No link leads out of it.
     Logon,
     /// The logon screen of a legacy client, which offers only *Forgot My Password*.
-    OldLogon,
+    LegacyLogon,
 }
 
 impl EntryPoint {
-    pub(crate) const ALL: [Self; 3] = [Self::Browser, Self::Logon, Self::OldLogon];
+    pub(crate) const ALL: [Self; 3] = [Self::Browser, Self::Logon, Self::LegacyLogon];
 
     /// The door that a path belongs to.
     pub(crate) fn of(path: &str) -> Self {
@@ -27,7 +27,7 @@ impl EntryPoint {
         match self {
             Self::Browser => "/self-service/",
             Self::Logon => "/logon/",
-            Self::OldLogon => "/logon-old/",
+            Self::LegacyLogon => "/logon-old/",
         }
     }
 
@@ -36,7 +36,7 @@ impl EntryPoint {
         match self {
             Self::Browser => "/self-service",
             Self::Logon => "/logon",
-            Self::OldLogon => "/logon-old",
+            Self::LegacyLogon => "/logon-old",
         }
     }
 
@@ -45,7 +45,7 @@ impl EntryPoint {
         match self {
             Self::Browser => "/self-service/step",
             Self::Logon => "/logon/step",
-            Self::OldLogon => "/logon-old/step",
+            Self::LegacyLogon => "/logon-old/step",
         }
     }
 
@@ -56,7 +56,7 @@ impl EntryPoint {
 
     /// The only task of this door, if it is limited to one.
     pub(crate) fn only(self) -> Option<WorkflowKind> {
-        (self == Self::OldLogon).then_some(WorkflowKind::ForgotPassword)
+        (self == Self::LegacyLogon).then_some(WorkflowKind::ForgotPassword)
     }
 
     /// Whether this door offers a task.

@@ -13,7 +13,7 @@ use passquorum_domain::types::address::SiteUrl;
 use std::sync::Arc;
 
 /// The attributes in which the templates have URLs.
-const ATTRIBUTES: [&str; 8] =
+const URL_ATTRIBUTES: [&str; 8] =
     ["action", "data-address", "data-lookup-at", "data-refresh", "formaction", "href", "src", "srcset"];
 
 /// The prefix of a request. Empty at the root.
@@ -78,7 +78,7 @@ pub(crate) fn with_prefix(prefix: &str, page: &str) -> String {
     let mut written = String::with_capacity(page.len() + page.len() / 8);
     for piece in page.split_inclusive("=\"") {
         let name = written.strip_suffix("=\"").and_then(|before| before.rsplit(char::is_whitespace).next());
-        if is_from_root(piece) && name.is_some_and(|name| ATTRIBUTES.contains(&name)) {
+        if is_from_root(piece) && name.is_some_and(|name| URL_ATTRIBUTES.contains(&name)) {
             written.push_str(prefix);
         }
         written.push_str(piece);

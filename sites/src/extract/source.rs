@@ -1,24 +1,24 @@
 //! Where a request comes from, and how large it may be.
 
 use http::{HeaderMap, Request, Response, Uri};
-use passquorum_domain::rate_limit::Limit;
+use passquorum_domain::rate_limit::LimitKind;
 use passquorum_sites_engine::ports::SiteSettings;
 use std::net::{IpAddr, Ipv4Addr, SocketAddr};
 use std::sync::Once;
 
 /// The maximum size of a form, in bytes.
-const FORM_LIMIT: usize = 64 * 1024;
+const MAX_FORM_BYTES: usize = 64 * 1024;
 /// The limit for administrators' forms. They carry agreements in several languages, whole workflows, and a field for
 /// each policy.
-const ADMIN_FORM_LIMIT: usize = 1024 * 1024;
+const MAX_ADMIN_FORM_BYTES: usize = 1024 * 1024;
 /// How much of an oversized body is read and dropped, so that the client gets to read the answer.
-pub(crate) const DRAIN_LIMIT: usize = 8 * 1024 * 1024;
+pub(crate) const MAX_DRAIN_BYTES: usize = 8 * 1024 * 1024;
 
 /// The maximum size of a form that is sent to this URL, in bytes.
 pub(crate) fn form_limit(address: &Uri) -> usize {
     let path = address.path();
     let is_signed_in = path.starts_with("/admin/") && !["/admin/sign-in", "/admin/setup"].contains(&path);
-    if is_signed_in { ADMIN_FORM_LIMIT } else { FORM_LIMIT }
+    if is_signed_in { MAX_ADMIN_FORM_BYTES } else { MAX_FORM_BYTES }
 }
 
 /// The peer of the connection; the listener puts it into each request's extensions.
@@ -64,8 +64,8 @@ fn address_of(hop: &str) -> Option<IpAddr> {
 
 /// Warns that all clients of a proxy count as one. Logs only once per process, since a busy proxy would flood the log.
 fn warn_once(proxy: IpAddr, hop: &str) {
-    static SAID: Once = Once::new();
-    SAID.call_once(|| {
+    static WARN_ONCE: Once = Once::new();
+    WARN_ONCE.call_once(|| {
         let hop: String = hop.chars().take(64).collect();
         tracing::warn!(
             %proxy,
@@ -82,7 +82,7 @@ pub(crate) fn counted<B>(request: &Request<B>, settings: &SiteSettings) -> Optio
 }
 
 /// Marks a response with the limit that refused the request, for the metrics.
-pub(crate) fn marked<B>(mut response: Response<B>, limit: Limit) -> Response<B> {
+pub(crate) fn marked<B>(mut response: Response<B>, limit: LimitKind) -> Response<B> {
     response.extensions_mut().insert(limit);
     response
 }

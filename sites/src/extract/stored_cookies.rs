@@ -4,15 +4,15 @@ use super::cookies;
 use cookie::Cookie;
 use http::{HeaderMap, HeaderValue, header};
 use passquorum_sites_engine::ports::Ports;
-use passquorum_sites_engine::visitor::session::{STAFF_SESSION, SealedCookie, stored};
+use passquorum_sites_engine::visitor::session::{STAFF_SESSION_TTL, SealedCookie, store};
 
 /// None of them is valid for longer than a session.
-const KINDS: [SealedCookie; 5] = [
+const STAFF_COOKIES: [SealedCookie; 5] = [
     SealedCookie::Admin,
     SealedCookie::Helpdesk,
     SealedCookie::SignIn,
-    SealedCookie::Verified,
-    SealedCookie::Shown,
+    SealedCookie::VerifiedCaller,
+    SealedCookie::RevealedAnswers,
 ];
 
 /// Whether pages at this path read or set such cookies.
@@ -23,9 +23,9 @@ pub(crate) fn apply_to(path: &str) -> bool {
 /// The cookies of a request with the stored values in front, where they are found first.
 pub(crate) async fn fetched(ports: &Ports, request: &HeaderMap) -> HeaderMap {
     let mut all = HeaderMap::new();
-    for name in KINDS.map(SealedCookie::name) {
+    for name in STAFF_COOKIES.map(SealedCookie::name) {
         let Some(held) = cookies::value(request, name) else { continue };
-        match stored::fetch(ports, held).await {
+        match store::fetch(ports, held).await {
             Ok(whole) => {
                 if let Some(pair) =
                     whole.and_then(|whole| HeaderValue::try_from(format!("{name}={whole}")).ok())
@@ -48,8 +48,8 @@ pub(crate) async fn store(ports: &Ports, response: &mut HeaderMap) {
     let lines: Vec<_> = lines.remove_entry_mult().1.collect();
     for mut line in lines {
         if let Some((kind, whole)) = sealed_in(&line) {
-            let until = ports.now().plus(STAFF_SESSION);
-            line = cookies::set_sealed(kind, stored::shorten(ports, kind, whole, until).await);
+            let until = ports.now().plus(STAFF_SESSION_TTL);
+            line = cookies::set_sealed(kind, store::shorten(ports, kind, whole, until).await);
         }
         response.append(header::SET_COOKIE, line);
     }
@@ -57,5 +57,5 @@ pub(crate) async fn store(ports: &Ports, response: &mut HeaderMap) {
 
 fn sealed_in(line: &HeaderValue) -> Option<(SealedCookie, String)> {
     let cookie = Cookie::parse(line.to_str().ok()?).ok().filter(|cookie| !cookie.value().is_empty())?;
-    Some((KINDS.into_iter().find(|kind| kind.name() == cookie.name())?, cookie.value().to_owned()))
+    Some((STAFF_COOKIES.into_iter().find(|kind| kind.name() == cookie.name())?, cookie.value().to_owned()))
 }

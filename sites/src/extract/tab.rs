@@ -8,23 +8,24 @@ use crate::extract::cookies;
 use http::{HeaderMap, HeaderValue, Uri};
 use uuid::Uuid;
 
-const FIELD: &str = "task";
-const COOKIE: &str = "__Host-pq-task";
+const TASK_PARAM: &str = "task";
+const COOKIE_NAME: &str = "__Host-pq-task";
 /// The length of a task's name, in characters.
-const LENGTH: usize = 8;
+const TASK_ID_LEN: usize = 8;
 
 /// The task that a URL names, if any.
 #[derive(Debug, Clone, Default)]
-pub struct Tab(Option<String>);
+pub struct BrowserTab(Option<String>);
 
-impl Tab {
+impl BrowserTab {
     pub fn of(uri: &Uri) -> Self {
         let pairs = uri.query().unwrap_or_default().split('&').filter_map(|pair| pair.split_once('='));
-        let is_name =
-            |value: &str| value.len() == LENGTH && value.bytes().all(|byte| byte.is_ascii_alphanumeric());
+        let is_name = |value: &str| {
+            value.len() == TASK_ID_LEN && value.bytes().all(|byte| byte.is_ascii_alphanumeric())
+        };
         Self(
             pairs
-                .filter(|(key, value)| *key == FIELD && is_name(value))
+                .filter(|(key, value)| *key == TASK_PARAM && is_name(value))
                 .map(|(_, value)| value.to_owned())
                 .next(),
         )
@@ -32,17 +33,17 @@ impl Tab {
 
     /// The name of a task that begins with this request.
     pub(crate) fn new(request: Uuid) -> Self {
-        Self(Some(request.simple().to_string().chars().take(LENGTH).collect()))
+        Self(Some(request.simple().to_string().chars().take(TASK_ID_LEN).collect()))
     }
 
     /// The `Set-Cookie` that makes it the browser's task.
     pub(crate) fn cookie(&self) -> HeaderValue {
-        cookies::strict(COOKIE, self.0.clone().unwrap_or_default())
+        cookies::strict(COOKIE_NAME, self.0.clone().unwrap_or_default())
     }
 
     /// Whether the browser has begun another task since.
     pub(crate) fn is_replaced(&self, headers: &HeaderMap) -> bool {
-        let present = cookies::value(headers, COOKIE);
+        let present = cookies::value(headers, COOKIE_NAME);
         self.0.as_deref().zip(present).is_some_and(|(own, present)| own != present)
     }
 
@@ -50,6 +51,6 @@ impl Tab {
     pub fn onto(&self, address: String) -> String {
         let Some(name) = &self.0 else { return address };
         let mark = if address.contains('?') { '&' } else { '?' };
-        format!("{address}{mark}{FIELD}={name}")
+        format!("{address}{mark}{TASK_PARAM}={name}")
     }
 }

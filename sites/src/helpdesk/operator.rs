@@ -1,6 +1,6 @@
 //! The operator behind a request to the Helpdesk site, as handlers get them.
 
-use crate::extract::{Visit, cookies};
+use crate::extract::{RequestContext, cookies};
 use crate::page_error::PageError;
 use crate::staff;
 use axum::extract::FromRequestParts;
@@ -12,7 +12,7 @@ use std::ops::Deref;
 
 /// An operator and their present request. Every handler behind the sign-in takes one.
 pub(super) struct OperatorRequest {
-    pub(super) visit: Visit,
+    pub(super) visit: RequestContext,
     context: operator::OperatorContext,
 }
 
@@ -28,8 +28,8 @@ impl FromRequestParts<App> for OperatorRequest {
     type Rejection = PageError;
 
     async fn from_request_parts(parts: &mut Parts, app: &App) -> Result<Self, PageError> {
-        let visit = Visit::from_request_parts(parts, app).await?;
-        let held = [SealedCookie::Verified, SealedCookie::Shown]
+        let visit = RequestContext::from_request_parts(parts, app).await?;
+        let held = [SealedCookie::VerifiedCaller, SealedCookie::RevealedAnswers]
             .into_iter()
             .filter_map(|cookie| cookies::value(&visit.cookies, cookie.name()));
         let context = operator::OperatorContext {

@@ -1,44 +1,45 @@
 //! The handlers of a user's page on the Helpdesk site: each passes a form to the engine and draws the result.
 
 use super::operator::OperatorRequest;
-use crate::extract::computer::{Computer, OfflineFields};
-use crate::extract::{Checked, cookies};
+use crate::extract::computer::{ComputerParams, OfflineFields};
+use crate::extract::{CsrfCheckedForm, cookies};
 use crate::page_error::{self, PageError};
-use crate::view::{Page, render_as, status_with};
+use crate::view::{PageLayout, render_as, status_with};
 use askama::Template;
 use askama::filters::HtmlSafe;
 use axum::response::Response;
 use http::header;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustChange};
+use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustChangeMode};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::failure::problems::Problems;
-use passquorum_sites_engine::helpdesk::caller::Caller;
-use passquorum_sites_engine::helpdesk::caller_dialogue::Asking;
+use passquorum_sites_engine::error::field_errors::FieldErrors;
+use passquorum_sites_engine::helpdesk::caller::CallerStatus;
+use passquorum_sites_engine::helpdesk::caller_dialogue::CallerPrompt;
 use passquorum_sites_engine::helpdesk::history::{self, HistorySubject, UserHistory};
 use passquorum_sites_engine::helpdesk::outcome::TaskReport;
 use passquorum_sites_engine::helpdesk::person_status::PersonStatus;
 use passquorum_sites_engine::helpdesk::workflow::{self, WorkflowOffer};
 use passquorum_sites_engine::helpdesk::{
-    address, another_way, intake_form, passcode, person_status, prepared_task, reset, verify,
+    intake_form, manual_verification, passcode, person_status, prepared_task, question_verification, reset,
+    user_path,
 };
-use passquorum_sites_engine::locale::{Key, Message, text};
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::locale::{Message, MessageKey, text};
+use passquorum_sites_engine::visitor::FormData;
 use passquorum_sites_engine::visitor::step_form::StepForm;
 use std::sync::Arc;
 
-pub(super) const START: &str = "/helpdesk/";
+pub(super) const HOME_PATH: &str = "/helpdesk/";
 
 #[derive(Template)]
 #[template(path = "helpdesk/user.html")]
-struct UserPage {
-    page: Page,
+struct HelpdeskUserPage {
+    page: PageLayout,
     said: TaskReport,
-    problems: Problems,
+    problems: FieldErrors,
     user: PersonStatus,
     address: Option<String>,
     history: UserHistory,
@@ -52,7 +53,7 @@ struct UserPage {
 #[derive(Template)]
 #[template(path = "helpdesk/form_start.html")]
 struct FormStartHtml<'a> {
-    page: &'a Page,
+    page: &'a PageLayout,
     user: &'a PersonStatus,
     once: &'a str,
     action: &'a str,
@@ -60,7 +61,7 @@ struct FormStartHtml<'a> {
 
 impl HtmlSafe for FormStartHtml<'_> {}
 
-impl UserPage {
+impl HelpdeskUserPage {
     fn form_start<'a>(&'a self, action: &'a str) -> FormStartHtml<'a> {
         FormStartHtml { page: &self.page, user: &self.user, once: &self.once, action }
     }
@@ -79,20 +80,21 @@ impl UserPage {
         self.user.offers(task) && self.user.fitting_task() == Some(task)
     }
 
-    fn fitting_refusal(&self) -> Option<(Key, Message)> {
+    fn fitting_refusal(&self) -> Option<(MessageKey, Message)> {
         self.user.refusal(self.user.fitting_task()?)
     }
 
     fn link_validity(&self, from: &Timestamp, until: &Timestamp) -> String {
-        self.page
-            .say(&Key("link-valid").with("from", self.page.time(from)).with("until", self.page.time(until)))
+        self.page.say(
+            &MessageKey("link-valid").with("from", self.page.time(from)).with("until", self.page.time(until)),
+        )
     }
 
     /// The initial values of the form for a passcode.
-    const LENGTH: usize = PasscodeText::USUAL;
+    const DEFAULT_PASSCODE_LEN: usize = PasscodeText::DEFAULT_LENGTH;
     /// The bounds of the reason for a verification in another way.
-    const SHORTEST: usize = another_way::SHORTEST;
-    const LONGEST: usize = another_way::LONGEST;
+    const MIN_REASON_LEN: usize = manual_verification::MIN_REASON_LEN;
+    const MAX_REASON_LEN: usize = manual_verification::MAX_REASON_LEN;
 
     /// The name of a numbered field.
     fn numbered(&self, name: &str, index: usize) -> String {
@@ -104,8 +106,8 @@ impl UserPage {
 #[derive(Template)]
 #[template(path = "helpdesk/method.html")]
 struct MethodPage {
-    page: Page,
-    problems: Problems,
+    page: PageLayout,
+    problems: FieldErrors,
     user: PersonStatus,
     form: StepForm,
     run: String,
@@ -116,8 +118,8 @@ struct MethodPage {
 #[derive(Template)]
 #[template(path = "helpdesk/workflow.html")]
 struct WorkflowPage {
-    page: Page,
-    problems: Problems,
+    page: PageLayout,
+    problems: FieldErrors,
     user: PersonStatus,
     offer: WorkflowOffer,
     /// The form that the workflow begins with.
@@ -134,30 +136,35 @@ struct WorkflowPage {
 
 impl WorkflowPage {
     /// The initial values of the form for a passcode.
-    const LENGTH: usize = PasscodeText::USUAL;
+    const DEFAULT_PASSCODE_LEN: usize = PasscodeText::DEFAULT_LENGTH;
 }
 
-pub(super) async fn verify(context: OperatorRequest, Checked(form): Checked) -> Result<Response, PageError> {
-    let (user, mut said) = verify::verify(&context, &form).await?;
-    let Some(Asking { form, run }) = said.asking.take() else { return person(&context, user, said).await };
+pub(super) async fn verify(
+    context: OperatorRequest,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
+    let (user, mut said) = question_verification::verify(&context, &form).await?;
+    let Some(CallerPrompt { form, run }) = said.asking.take() else {
+        return person(&context, user, said).await;
+    };
     let back = reload_address(&context, &user);
     let problems = said.problems;
-    let page = Page::new(&context.app, &context.visit, Site::Helpdesk, Key("verify-title"))?
+    let page = PageLayout::new(&context.app, &context.visit, Site::Helpdesk, MessageKey("verify-title"))?
         .reloaded_from(back.clone());
     render_as(status_with(&problems), &MethodPage { page, problems, user, form, run, back })
 }
 
 pub(super) async fn show_answers(
     context: OperatorRequest,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
-    let (user, said) = verify::show_answers(&context, &form).await?;
+    let (user, said) = question_verification::show_answers(&context, &form).await?;
     person(&context, user, said).await
 }
 
 pub(super) async fn withdraw_passcode(
     context: OperatorRequest,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let (user, said) = passcode::withdraw(&context, &form).await?;
     person(&context, user, said).await
@@ -165,26 +172,26 @@ pub(super) async fn withdraw_passcode(
 
 pub(super) async fn act(
     context: OperatorRequest,
-    form: Form,
+    form: FormData,
     task: HelpdeskTask,
 ) -> Result<Response, PageError> {
     let (user, said) = prepared_task::act(&context, &form, task).await?;
     // After an error the operator need not ask the caller for the challenge again.
-    let offline = Computer::in_form(&form).offline.filter(|_| !said.problems.is_empty());
-    person_with(&context, user, said, offline.unwrap_or_default(), person_status::LATEST).await
+    let offline = ComputerParams::in_form(&form).offline.filter(|_| !said.problems.is_empty());
+    person_with(&context, user, said, offline.unwrap_or_default(), person_status::DEFAULT_HISTORY_ROWS).await
 }
 
 pub(super) async fn show_workflow(
     context: OperatorRequest,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let (user, workflow) = workflow::chosen(&context, &form).await?;
-    form_for(&context, user, &workflow, None, Problems::default()).await
+    form_for(&context, user, &workflow, None, FieldErrors::default()).await
 }
 
 pub(super) async fn run_workflow(
     context: OperatorRequest,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let form = Arc::new(form);
     let (user, said) = workflow::run(&context, &form).await?;
@@ -201,12 +208,12 @@ pub(super) async fn run_workflow(
 /// The address of a user's page. Nodes of the release before have no such page, so there is none until the upgrade is finished.
 pub(super) fn own_address(context: &OperatorRequest, user: &UserRef) -> Option<String> {
     let is_known = context.app.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
-    is_known.then(|| format!("{START}user/{}", address::of(user)))
+    is_known.then(|| format!("{HOME_PATH}user/{}", user_path::of(user)))
 }
 
 /// The address that the browser loads when the operator reloads a page about this user, or goes back to it.
 fn reload_address(context: &OperatorRequest, user: &PersonStatus) -> String {
-    own_address(context, &user.record.user).unwrap_or_else(|| START.to_owned())
+    own_address(context, &user.record.user).unwrap_or_else(|| HOME_PATH.to_owned())
 }
 
 /// Draws the page of a user with the result of the request.
@@ -215,7 +222,7 @@ async fn person(
     user: PersonStatus,
     said: TaskReport,
 ) -> Result<Response, PageError> {
-    person_with(context, user, said, OfflineFields::default(), person_status::LATEST).await
+    person_with(context, user, said, OfflineFields::default(), person_status::DEFAULT_HISTORY_ROWS).await
 }
 
 /// The same with what the operator typed about a computer, and with this many events.
@@ -231,7 +238,7 @@ pub(super) async fn person_with(
     let whose = HistorySubject { subject: user.subject, display_name, threshold };
     let history = history::of_user(&context.app.ports, whose, events).await;
     // The browser's history keeps the title, so it contains no name.
-    let page = Page::new(&context.app, &context.visit, Site::Helpdesk, Key("account"))?;
+    let page = PageLayout::new(&context.app, &context.visit, Site::Helpdesk, MessageKey("account"))?;
     let problems = std::mem::take(&mut said.problems);
     let proof = said.proof.take();
     let status = match said.run.as_ref().and_then(|run| run.stopped.as_ref()) {
@@ -242,7 +249,8 @@ pub(super) async fn person_with(
     let once = fresh_uuid(&*context.app.ports.entropy).to_string();
     let page = page.reloaded_from(reload_address(context, &user));
     let address = own_address(context, &user.record.user);
-    let template = UserPage { page, said, problems, user, address, history, workflows, once, offline };
+    let template =
+        HelpdeskUserPage { page, said, problems, user, address, history, workflows, once, offline };
     let mut response = render_as(status, &template)?;
     if let Some((cookie, sealed)) = proof {
         response.headers_mut().append(header::SET_COOKIE, cookies::set_sealed(cookie, sealed));
@@ -255,12 +263,12 @@ async fn form_for(
     context: &OperatorRequest,
     user: PersonStatus,
     workflow: &HelpdeskWorkflow,
-    form: Option<&Form>,
-    problems: Problems,
+    form: Option<&FormData>,
+    problems: FieldErrors,
 ) -> Result<Response, PageError> {
     let first = intake_form::page(context, &user, workflow, form).await?;
     let offer = WorkflowOffer::new(workflow, &context.texts);
-    let page = Page::new(&context.app, &context.visit, Site::Helpdesk, offer.name.clone())?;
+    let page = PageLayout::new(&context.app, &context.visit, Site::Helpdesk, offer.name.clone())?;
     let status = status_with(&problems);
     let template = WorkflowPage {
         page: page.reloaded_from(reload_address(context, &user)),
@@ -273,7 +281,7 @@ async fn form_for(
         assigns: workflow.tasks.contains(HelpdeskTask::AssignPasscode),
         removes: workflow.tasks.contains(HelpdeskTask::RemoveMethod),
         once: fresh_uuid(&*context.app.ports.entropy).to_string(),
-        offline: form.and_then(|form| Computer::in_form(form).offline).unwrap_or_default(),
+        offline: form.and_then(|form| ComputerParams::in_form(form).offline).unwrap_or_default(),
     };
     render_as(status, &template)
 }

@@ -1,12 +1,12 @@
 //! The start page. It has three tiles: reset or unlock, change the password, and the user's methods. Workflows that administrators
 //! added get tiles too, and the other built-in ones are links below.
 
-use super::{Front, TASKS};
-use crate::extract::Visit;
-use crate::extract::computer::Computer;
+use super::{SiteContext, TASK_SLUGS};
+use crate::extract::RequestContext;
+use crate::extract::computer::ComputerParams;
 use crate::page_error::PageError;
 use crate::view::navigation::Icon;
-use crate::view::{self, Page};
+use crate::view::{self, PageLayout};
 use askama::Template;
 use axum::extract::State;
 use axum::response::Response;
@@ -14,7 +14,7 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, Workflow, WorkflowKind};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::ids::WorkflowId;
-use passquorum_sites_engine::locale::Key;
+use passquorum_sites_engine::locale::MessageKey;
 
 /// The icon of each tile, and the workflows that it can start: the first that is offered.
 const TILES: [(Icon, &[WorkflowKind]); 3] = [
@@ -32,41 +32,43 @@ struct TaskLink {
 #[derive(Template)]
 #[template(path = "self_service/home.html")]
 struct HomePage {
-    page: Page,
+    page: PageLayout,
     tiles: Vec<(Icon, TaskLink)>,
     others: Vec<TaskLink>,
 }
 
 /// The title of a workflow's tile, unless an administrator has named the workflow.
-fn tile_title(workflow: &Workflow) -> Option<Key> {
+fn tile_title(workflow: &Workflow) -> Option<MessageKey> {
     let defaults = Workflow::defaults(|| WorkflowId(uuid::Uuid::nil()));
     defaults.iter().find(|usual| {
         (usual.kind, &usual.name, &usual.names) == (workflow.kind, &workflow.name, &workflow.names)
     })?;
     let unlocks = |step: &Activity| matches!(step, Activity::ResetPassword(reset) if reset.unlock);
     match workflow.kind {
-        WorkflowKind::ForgotPassword if workflow.activities.iter().any(unlocks) => Some(Key("home-reset")),
-        WorkflowKind::ManagePasswords => Some(Key("home-change")),
-        WorkflowKind::Register | WorkflowKind::ManageProfile => Some(Key("home-methods")),
+        WorkflowKind::ForgotPassword if workflow.activities.iter().any(unlocks) => {
+            Some(MessageKey("home-reset"))
+        }
+        WorkflowKind::ManagePasswords => Some(MessageKey("home-change")),
+        WorkflowKind::Register | WorkflowKind::ManageProfile => Some(MessageKey("home-methods")),
         _ => None,
     }
 }
 
 pub(super) async fn show(
-    State(front): State<Front>,
-    visit: Visit,
-    computer: Computer,
+    State(front): State<SiteContext>,
+    visit: RequestContext,
+    computer: ComputerParams,
 ) -> Result<Response, PageError> {
     let config = front.app.ports.local_config();
     let policies = || config.iter().flat_map(|config| &config.policies);
-    let page = Page::without_forms(&front.app, &visit, Site::SelfService, Key("home-title"));
+    let page = PageLayout::without_forms(&front.app, &visit, Site::SelfService, MessageKey("home-title"));
     let query = computer.at_home().query();
     let link = |workflow: &Workflow, slug: &str| TaskLink {
         address: format!("{}start/{slug}{query}", page.home()),
         name: visit.said(&workflow.name, &workflow.names),
         description: visit.said(&workflow.description, &workflow.descriptions),
     };
-    let offered = TASKS.iter().filter(|(kind, _)| front.door.offers(*kind));
+    let offered = TASK_SLUGS.iter().filter(|(kind, _)| front.door.offers(*kind));
     let offered = offered
         .filter_map(|(kind, slug)| Some((policies().find_map(|policy| policy.workflow(*kind))?, *slug)));
     let mut built_in: Vec<_> = offered.filter(|(workflow, _)| !workflow.hidden).collect();
@@ -102,11 +104,11 @@ pub(super) async fn show(
 
     let is_on = config.as_ref().is_some_and(|config| config.general.offline_domain().is_some());
     if is_on && !page.is_small() && policies().any(ManagementPolicy::resets_offline) {
-        let address = passquorum_offline::record::PATH.to_owned();
+        let address = passquorum_offline::record::PAGE_PATH.to_owned();
         others.push(TaskLink {
             address,
-            name: page.t(Key("offline-task").0),
-            description: page.t(Key("offline-task-about").0),
+            name: page.t(MessageKey("offline-task").0),
+            description: page.t(MessageKey("offline-task-about").0),
         });
     }
     view::render(&HomePage { page, tiles, others })

@@ -3,15 +3,15 @@
 //!
 //! Another site cannot end a visitor's run: the browser does not send the run's cookie with requests from other sites.
 
-use super::Front;
-use crate::extract::Visit;
+use super::SiteContext;
+use crate::extract::RequestContext;
 use crate::extract::cookies;
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse as _, Response};
 use http::{HeaderMap, StatusCode, header};
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_sites_engine::visitor::session::KeptRun;
+use passquorum_sites_engine::visitor::session::SealedRun;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::timeout;
@@ -21,8 +21,8 @@ use tokio::time::timeout;
 const END_TIMEOUT: Duration = Duration::from_secs(5);
 
 pub(super) async fn leave(
-    State(front): State<Front>,
-    visit: Visit,
+    State(front): State<SiteContext>,
+    visit: RequestContext,
     request: Request,
     next: Next,
 ) -> Response {
@@ -44,8 +44,8 @@ fn is_prefetch(headers: &HeaderMap) -> bool {
     purposes.filter_map(|purpose| purpose.to_str().ok()).any(|purpose| purpose.contains("prefetch"))
 }
 
-impl Front {
-    async fn end(&self, visit: &Visit, run: KeptRun) {
+impl SiteContext {
+    async fn end(&self, visit: &RequestContext, run: SealedRun) {
         // Before feature level 7 the realm cannot remember it, and a voter of the previous release does not know this request.
         if self.app.ports.consensus.local().level() < FeatureLevel::SEVENTH {
             return;

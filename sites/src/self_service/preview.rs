@@ -1,24 +1,24 @@
 //! Previews the pages of a workflow for administrators. It uses the real templates with example data, without a directory or a run,
 //! and the forms cannot be sent.
 
-use super::identify::{AskedFor, IdentifyPage};
-use super::step::{FinishedPage, StepPage, WaysOut};
-use crate::extract::Visit;
-use crate::extract::computer::Computer;
+use super::identify::{IdentifyFields, IdentifyPage};
+use super::step::{FallbackOptions, FinishedPage, StepPage};
+use crate::extract::RequestContext;
+use crate::extract::computer::ComputerParams;
 use crate::extract::entry_point::EntryPoint;
 use crate::page_error::PageError;
-use crate::view::{self, Page, Preview};
+use crate::view::{self, PageLayout, PreviewBar};
 use axum::response::Response;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::state::audit::Site;
-use passquorum_sites_engine::activity::{self, Sample};
+use passquorum_sites_engine::activity::{self, PreviewContext};
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::failure::problems::Problems;
+use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::locale::Message;
-use passquorum_sites_engine::run::{Ending, plan};
+use passquorum_sites_engine::run::{RunOutcome, plan};
 use passquorum_sites_engine::self_service::RunSummary;
-use passquorum_sites_engine::self_service::outcome::End;
+use passquorum_sites_engine::self_service::outcome::EndPage;
 use passquorum_sites_engine::self_service::run_page::{ProofKind, bar};
 
 const EXAMPLE_NAME: &str = "jdoe";
@@ -32,33 +32,33 @@ pub(crate) fn pages(workflow: &Workflow) -> usize {
 /// Draws one page, counted from 0.
 pub(crate) fn page(
     app: &App,
-    visit: &Visit,
+    visit: &RequestContext,
     policy: &ManagementPolicy,
     workflow: &Workflow,
     number: usize,
-    above: Preview,
+    above: PreviewBar,
 ) -> Result<Response, PageError> {
     let plan = plan(&workflow.activities);
     let name = visit.said(&workflow.name, &workflow.names);
     let texts = &visit.spoken.texts;
-    let shell = |title: Message| Page::without_forms(app, visit, Site::SelfService, title).under(above);
+    let shell = |title: Message| PageLayout::without_forms(app, visit, Site::SelfService, title).under(above);
     if number == 0 {
         let config = app.ports.local_config();
-        let asked = config.map(|config| AskedFor::by(&config, "")).unwrap_or_default();
+        let asked = config.map(|config| IdentifyFields::by(&config, "")).unwrap_or_default();
         return view::render(&IdentifyPage {
             page: shell(name.into()),
             parts: bar(&plan, 0, texts),
             description: visit.said(&workflow.description, &workflow.descriptions),
             slug: String::new(),
-            problems: Problems::default(),
+            problems: FieldErrors::default(),
             name: String::new(),
             asked,
-            computer: Computer::default(),
+            computer: ComputerParams::default(),
         });
     }
     let organisation = app.ports.organisation();
     let factors = app.ports.local_config().map(|config| config.general.factors.clone()).unwrap_or_default();
-    let sample = Sample {
+    let sample = PreviewContext {
         texts,
         factors: &factors,
         policy,
@@ -87,11 +87,12 @@ pub(crate) fn page(
             typed: run.typed,
             marker: run.marker,
             form,
-            ways_out: proof.map(|proof| WaysOut::of(app, visit, EntryPoint::Browser, workflow.kind, proof)),
-            problems: Problems::default(),
+            ways_out: proof
+                .map(|proof| FallbackOptions::of(app, visit, EntryPoint::Browser, workflow.kind, proof)),
+            problems: FieldErrors::default(),
         }),
         None => {
-            let end = End::of(&run, Ending::Done, texts);
+            let end = EndPage::of(&run, RunOutcome::Done, texts);
             let page = shell(end.title.clone().into());
             view::render(&FinishedPage {
                 page,
@@ -100,7 +101,7 @@ pub(crate) fn page(
                 request: String::new(),
                 action: String::new(),
                 marker: String::new(),
-                problems: Problems::default(),
+                problems: FieldErrors::default(),
             })
         }
     }

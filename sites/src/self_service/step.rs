@@ -1,11 +1,11 @@
 //! Shows and submits the steps of a run, according to the progress cookie.
 
-use super::{Front, TASKS};
+use super::{SiteContext, TASK_SLUGS};
 use crate::extract::entry_point::EntryPoint;
-use crate::extract::{Unchecked, Visit, cookies};
+use crate::extract::{CsrfUnchecked, RequestContext, cookies};
 use crate::page_error::PageError;
-use crate::view::issuer_link::Waiting;
-use crate::view::{self, Page};
+use crate::view::issuer_link::CallbackTarget;
+use crate::view::{self, PageLayout};
 use askama::Template;
 use axum::extract::State;
 use axum::response::{IntoResponse, Response};
@@ -14,21 +14,21 @@ use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::failure::problems::Problems;
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::run;
-use passquorum_sites_engine::self_service::outcome::End;
-use passquorum_sites_engine::self_service::run_page::{PageContent, Part, ProofKind, RunPage};
-use passquorum_sites_engine::self_service::{ShownStep, SubmitResponse};
-use passquorum_sites_engine::visitor::Form;
-use passquorum_sites_engine::visitor::session::KeptRun;
-use passquorum_sites_engine::visitor::step_form::{Field, InputKind, StepForm};
+use passquorum_sites_engine::self_service::outcome::EndPage;
+use passquorum_sites_engine::self_service::run_page::{PageContent, ProgressSegment, ProofKind, RunPage};
+use passquorum_sites_engine::self_service::{CurrentStep, SubmitResponse};
+use passquorum_sites_engine::visitor::FormData;
+use passquorum_sites_engine::visitor::session::SealedRun;
+use passquorum_sites_engine::visitor::step_form::{InputKind, StepField, StepForm};
 
 #[derive(Template)]
 #[template(path = "self_service/step.html")]
 pub(super) struct StepPage {
-    pub(super) page: Page,
-    pub(super) parts: Vec<Part>,
+    pub(super) page: PageLayout,
+    pub(super) parts: Vec<ProgressSegment>,
     /// The URL to which the form is sent.
     pub(super) action: String,
     /// The name of the user on the page.
@@ -36,20 +36,20 @@ pub(super) struct StepPage {
     /// The id of the step in its form.
     pub(super) marker: String,
     pub(super) form: StepForm,
-    pub(super) problems: Problems,
-    pub(super) ways_out: Option<WaysOut>,
+    pub(super) problems: FieldErrors,
+    pub(super) ways_out: Option<FallbackOptions>,
 }
 
 /// What a proof page offers to a user who cannot pass it. It is the same for every name.
-pub(super) struct WaysOut {
+pub(super) struct FallbackOptions {
     /// The tasks to try instead, each with its name in URLs and its title.
     tasks: Vec<(&'static str, String)>,
 }
 
-impl WaysOut {
+impl FallbackOptions {
     pub(super) fn of(
         app: &App,
-        visit: &Visit,
+        visit: &RequestContext,
         door: EntryPoint,
         present: WorkflowKind,
         proof: ProofKind,
@@ -66,12 +66,12 @@ impl WaysOut {
 /// The visible tasks of some kinds, each with its name in URLs and its title.
 fn list_tasks(
     app: &App,
-    visit: &Visit,
+    visit: &RequestContext,
     entry_point: EntryPoint,
     filter: impl Fn(WorkflowKind) -> bool,
 ) -> Vec<(&'static str, String)> {
     let config = app.ports.local_config();
-    let tasks = TASKS.iter().filter(|(kind, _)| filter(*kind) && entry_point.offers(*kind)).filter_map(
+    let tasks = TASK_SLUGS.iter().filter(|(kind, _)| filter(*kind) && entry_point.offers(*kind)).filter_map(
         |(kind, slug)| {
             let workflow = config.as_ref()?.policies.iter().find_map(|policy| policy.workflow(*kind))?;
             (!workflow.hidden).then(|| (*slug, visit.said(&workflow.name, &workflow.names)))
@@ -80,54 +80,61 @@ fn list_tasks(
     tasks.collect()
 }
 
-fn add_passcode_link(front: &Front, visit: &Visit, form: &mut StepForm) {
-    let is_note = |field: &Field| field.name == StepForm::NEEDS_PASSCODE;
+fn add_passcode_link(front: &SiteContext, visit: &RequestContext, form: &mut StepForm) {
+    let is_note = |field: &StepField| field.name == StepForm::NEEDS_PASSCODE;
     let Some(group) = form.groups.iter_mut().find(|group| group.fields.iter().any(is_note)) else { return };
     for (slug, title) in list_tasks(&front.app, visit, front.door, |kind| kind == WorkflowKind::UsePasscode) {
         let value = format!("{}start/{slug}", front.door.home());
-        group.fields.push(Field { value, is_required: false, ..Field::new(slug, title, InputKind::Link) });
+        group.fields.push(StepField {
+            value,
+            is_required: false,
+            ..StepField::new(slug, title, InputKind::Link)
+        });
     }
 }
 
 #[derive(Template)]
 #[template(path = "self_service/finished.html")]
 pub(super) struct FinishedPage {
-    pub(super) page: Page,
-    pub(super) parts: Vec<Part>,
-    pub(super) end: End,
+    pub(super) page: PageLayout,
+    pub(super) parts: Vec<ProgressSegment>,
+    pub(super) end: EndPage,
     pub(super) request: String,
     /// The URL and the id of the form that tries connected systems again.
     pub(super) action: String,
     pub(super) marker: String,
-    pub(super) problems: Problems,
+    pub(super) problems: FieldErrors,
 }
 
-fn run_of(visit: &Visit) -> Result<KeptRun, Failure> {
+fn run_of(visit: &RequestContext) -> Result<SealedRun, AppError> {
     if visit.tab.is_replaced(&visit.cookies) {
         return Err(run::replaced());
     }
     cookies::run(&visit.cookies).ok_or_else(|| {
         let was_ended = cookies::has_ended_run(&visit.cookies);
-        if was_ended { run::ended() } else { Failure::new(ErrorCode::SessionExpired) }
+        if was_ended { run::ended() } else { AppError::new(ErrorCode::SessionExpired) }
     })
 }
 
-pub(super) async fn show(State(front): State<Front>, visit: Visit) -> Result<Response, PageError> {
+pub(super) async fn show(
+    State(front): State<SiteContext>,
+    visit: RequestContext,
+) -> Result<Response, PageError> {
     let shown =
         front.show(&visit, run_of(&visit)?).await.map_err(|failure| may_try_again(front.door, failure))?;
-    page(&front, &visit, *shown, Problems::default())
+    page(&front, &visit, *shown, FieldErrors::default())
 }
 
 /// Redirects to the present step in the same window.
-fn go_on(front: &Front, visit: &Visit, run: Option<KeptRun>) -> Result<Response, PageError> {
+fn go_on(front: &SiteContext, visit: &RequestContext, run: Option<SealedRun>) -> Result<Response, PageError> {
     let cookie = run.map(cookies::set_run).transpose()?;
     Ok(view::go_to(&visit.tab.onto(front.door.step().to_owned()), cookie))
 }
 
 pub(super) async fn submit(
-    State(front): State<Front>,
-    visit: Visit,
-    Unchecked(form): Unchecked<Form>,
+    State(front): State<SiteContext>,
+    visit: RequestContext,
+    CsrfUnchecked(form): CsrfUnchecked<FormData>,
 ) -> Result<Response, PageError> {
     match front
         .submit(&visit, run_of(&visit)?, form)
@@ -156,7 +163,7 @@ pub(super) async fn submit(
 }
 
 /// Adds a *try again* link to this step if waiting can help.
-fn may_try_again(door: EntryPoint, failure: Failure) -> Failure {
+fn may_try_again(door: EntryPoint, failure: AppError) -> AppError {
     let waiting_helps = matches!(
         failure.code,
         ErrorCode::NoQuorum
@@ -176,10 +183,15 @@ fn with_cookie(mut response: Response, cookie: HeaderValue) -> Response {
     response
 }
 
-fn page(front: &Front, visit: &Visit, shown: ShownStep, problems: Problems) -> Result<Response, PageError> {
+fn page(
+    front: &SiteContext,
+    visit: &RequestContext,
+    shown: CurrentStep,
+    problems: FieldErrors,
+) -> Result<Response, PageError> {
     // A task that the visitor started through another door continues there.
     if !front.door.offers(shown.run.kind) {
-        return Err(Failure::new(ErrorCode::SessionExpired).into());
+        return Err(AppError::new(ErrorCode::SessionExpired).into());
     }
     let name = visit.written(&shown.run.name);
     let typed = shown.run.typed.clone();
@@ -189,12 +201,12 @@ fn page(front: &Front, visit: &Visit, shown: ShownStep, problems: Problems) -> R
     match at {
         PageContent::Step { mut form, problems: earlier, csrf, proof } => {
             add_passcode_link(front, visit, &mut form);
-            let ways_out = proof.map(|proof| WaysOut::of(&front.app, visit, front.door, kind, proof));
+            let ways_out = proof.map(|proof| FallbackOptions::of(&front.app, visit, front.door, kind, proof));
             let problems = if problems.is_empty() { earlier } else { problems };
-            let page = Page::with_token(&front.app, visit, Site::SelfService, name, csrf);
-            let waiting = Waiting { action: visit.tab.onto(front.door.step().to_owned()), marker };
+            let page = PageLayout::with_token(&front.app, visit, Site::SelfService, name, csrf);
+            let waiting = CallbackTarget { action: visit.tab.onto(front.door.step().to_owned()), marker };
             waiting.lead_back(&front.app, visit, &mut form);
-            let Waiting { action, marker } = waiting;
+            let CallbackTarget { action, marker } = waiting;
             let status = view::status_with(&problems);
             view::render_as(
                 status,
@@ -207,9 +219,14 @@ fn page(front: &Front, visit: &Visit, shown: ShownStep, problems: Problems) -> R
             let (page, problems) = match &end.retry {
                 Some(retry) => {
                     let problems = if problems.is_empty() { retry.problems.clone() } else { problems };
-                    (Page::with_token(app, visit, Site::SelfService, title, retry.csrf.clone()), problems)
+                    (
+                        PageLayout::with_token(app, visit, Site::SelfService, title, retry.csrf.clone()),
+                        problems,
+                    )
                 }
-                None => (Page::without_forms(app, visit, Site::SelfService, title), Problems::default()),
+                None => {
+                    (PageLayout::without_forms(app, visit, Site::SelfService, title), FieldErrors::default())
+                }
             };
             let request = visit.request.to_string();
             let action = visit.tab.onto(front.door.step().to_owned());

@@ -1,11 +1,11 @@
 //! The page on which a member of staff passes a second factor, or a passkey alone.
 
-use super::entry::enter;
+use super::session_start::enter;
 use super::{sign_in_path, site_of, with_cookie};
-use crate::extract::{Checked, Visit, cookies};
+use crate::extract::{CsrfCheckedForm, RequestContext, cookies};
 use crate::page_error::PageError;
-use crate::view::issuer_link::Waiting;
-use crate::view::{Page, go, render_as, status_with};
+use crate::view::issuer_link::CallbackTarget;
+use crate::view::{PageLayout, go, render_as, status_with};
 use askama::Template;
 use axum::extract::State;
 use axum::response::Response;
@@ -14,31 +14,35 @@ use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::failure::problems::Problems;
-use passquorum_sites_engine::locale::Key;
-use passquorum_sites_engine::staff::sign_in::{FactorOutcome, FactorPage, PendingSignIn, SigningIn};
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::error::field_errors::FieldErrors;
+use passquorum_sites_engine::locale::MessageKey;
+use passquorum_sites_engine::staff::sign_in::{FactorOutcome, FactorPage, PendingSignIn, SignInContext};
 use passquorum_sites_engine::visitor::session::SealedCookie;
 use passquorum_sites_engine::visitor::step_form::StepForm;
 
 #[derive(Template)]
 #[template(path = "admin/sign_in_factor.html")]
-struct Drawn {
-    page: Page,
+struct SignInFactorPage {
+    page: PageLayout,
     action: &'static str,
     user_name: String,
     is_second: bool,
     form: StepForm,
     others: Vec<(Factor, String)>,
-    problems: Problems,
+    problems: FieldErrors,
 }
 
-pub(super) fn signing_in<'a>(app: &'a App, visit: &Visit) -> SigningIn<'a> {
-    SigningIn { app, visitor: visit.visitor(), texts: visit.spoken.texts.clone() }
+pub(super) fn signing_in<'a>(app: &'a App, visit: &RequestContext) -> SignInContext<'a> {
+    SignInContext { app, visitor: visit.visitor(), texts: visit.spoken.texts.clone() }
 }
 
 /// Redirects to the first factor that the user has, or to their enrolment.
-pub(super) async fn begin(app: &App, visit: &Visit, pending: PendingSignIn) -> Result<Response, PageError> {
+pub(super) async fn begin(
+    app: &App,
+    visit: &RequestContext,
+    pending: PendingSignIn,
+) -> Result<Response, PageError> {
     let site = pending.site();
     let setup = cookies::value(&visit.cookies, SealedCookie::Setup.name());
     let pending =
@@ -46,14 +50,14 @@ pub(super) async fn begin(app: &App, visit: &Visit, pending: PendingSignIn) -> R
     Ok(go(path(site), Some(cookie(app, visit, &pending)?)))
 }
 
-pub(crate) async fn show(State(app): State<App>, visit: Visit) -> Result<Response, PageError> {
-    draw(&app, &visit, &pending(&app, &visit)?, Problems::default()).await
+pub(crate) async fn show(State(app): State<App>, visit: RequestContext) -> Result<Response, PageError> {
+    draw(&app, &visit, &pending(&app, &visit)?, FieldErrors::default()).await
 }
 
 pub(crate) async fn submit(
     State(app): State<App>,
-    visit: Visit,
-    Checked(form): Checked,
+    visit: RequestContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let site = site_of(&visit);
     let pending = pending(&app, &visit)?;
@@ -61,7 +65,7 @@ pub(crate) async fn submit(
     match answer.map_err(|failure| again(site, failure))? {
         FactorOutcome::Session(session) => Ok(enter(&app, &visit, site, session).await),
         FactorOutcome::Next(pending) => Ok(go(path(site), Some(cookie(&app, &visit, &pending)?))),
-        FactorOutcome::Wrong(pending, problems) => {
+        FactorOutcome::Rejected(pending, problems) => {
             Ok(with_cookie(draw(&app, &visit, &pending, problems).await?, cookie(&app, &visit, &pending)?))
         }
     }
@@ -69,31 +73,34 @@ pub(crate) async fn submit(
 
 async fn draw(
     app: &App,
-    visit: &Visit,
+    visit: &RequestContext,
     pending: &PendingSignIn,
-    problems: Problems,
+    problems: FieldErrors,
 ) -> Result<Response, PageError> {
     let site = pending.site();
     let FactorPage { name, is_second, mut form, others } =
         signing_in(app, visit).page(pending).await.map_err(|failure| again(site, failure))?;
-    Waiting { action: path(site).to_owned(), marker: String::new() }.lead_back(app, visit, &mut form);
-    let page = Page::new(app, visit, site, Key("sign-in"))?;
+    CallbackTarget { action: path(site).to_owned(), marker: String::new() }.lead_back(app, visit, &mut form);
+    let page = PageLayout::new(app, visit, site, MessageKey("sign-in"))?;
     let status = status_with(&problems);
-    render_as(status, &Drawn { page, action: path(site), user_name: name, is_second, form, others, problems })
+    render_as(
+        status,
+        &SignInFactorPage { page, action: path(site), user_name: name, is_second, form, others, problems },
+    )
 }
 
-fn pending(app: &App, visit: &Visit) -> Result<PendingSignIn, Failure> {
+fn pending(app: &App, visit: &RequestContext) -> Result<PendingSignIn, AppError> {
     let site = site_of(visit);
     PendingSignIn::open(&app.ports, visit.browser, cookies::pending(&visit.cookies).unwrap_or(""), site)
         .map_err(|failure| failure.again(sign_in_path(site)))
 }
 
-fn cookie(app: &App, visit: &Visit, pending: &PendingSignIn) -> Result<HeaderValue, Failure> {
+fn cookie(app: &App, visit: &RequestContext, pending: &PendingSignIn) -> Result<HeaderValue, AppError> {
     Ok(cookies::set_sealed(SealedCookie::SignIn, pending.seal(&app.ports, visit.browser)?))
 }
 
 /// Offers this page again, unless the failure has ended the sign-in.
-fn again(site: Site, failure: Failure) -> Failure {
+fn again(site: Site, failure: AppError) -> AppError {
     let is_over =
         matches!(failure.code, ErrorCode::SessionExpired | ErrorCode::Forbidden | ErrorCode::Locked);
     failure.again(if is_over { sign_in_path(site) } else { path(site) })

@@ -2,7 +2,7 @@
 
 use super::sign_in_page::SignInPage;
 use super::{admitted, sign_in_path, site_of};
-use crate::extract::Visit;
+use crate::extract::RequestContext;
 use crate::page_error::PageError;
 use crate::view::render_as;
 use axum::extract::State;
@@ -10,30 +10,30 @@ use axum::response::Response;
 use http::{HeaderMap, HeaderValue, StatusCode, header};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::failure::problems::Problems;
-use passquorum_sites_engine::locale::Key;
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::error::field_errors::FieldErrors;
+use passquorum_sites_engine::locale::MessageKey;
 use passquorum_sites_engine::staff::sign_in::kerberos;
 
-const SCHEME: &str = "Negotiate";
+const AUTH_SCHEME: &str = "Negotiate";
 
 pub(crate) async fn sign_in(
     State(app): State<App>,
-    visit: Visit,
+    visit: RequestContext,
     headers: HeaderMap,
 ) -> Result<Response, PageError> {
     let site = site_of(&visit);
     if app.ports.local_config().is_none_or(|config| config.general.factors.staff.kerberos.is_empty()) {
-        return Err(Failure::new(ErrorCode::NotFound).into());
+        return Err(AppError::new(ErrorCode::NotFound).into());
     }
-    let page = |status, message: Key| {
-        let mut problems = Problems::default();
+    let page = |status, message: MessageKey| {
+        let mut problems = FieldErrors::default();
         problems.add("", message);
         render_as(status, &SignInPage::new(&app, &visit, site, "", problems)?)
     };
     let Some(token) = token(&headers) else {
-        let mut response = page(StatusCode::UNAUTHORIZED, Key("sign-in-no-ticket"))?;
-        response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(SCHEME));
+        let mut response = page(StatusCode::UNAUTHORIZED, MessageKey("sign-in-no-ticket"))?;
+        response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(AUTH_SCHEME));
         return Ok(response);
     };
     match app.with_fixed_timing(kerberos::sign_in(&app.ports, site, token, visit.source)).await {
@@ -41,7 +41,7 @@ pub(crate) async fn sign_in(
         // Another 401 would make the browser try again, or ask for a password.
         Err(failure) if failure.code == ErrorCode::WrongCredentials => {
             failure.log(visit.request);
-            page(StatusCode::FORBIDDEN, Key("sign-in-ticket-refused"))
+            page(StatusCode::FORBIDDEN, MessageKey("sign-in-ticket-refused"))
         }
         Err(failure) => Err(failure.again(sign_in_path(site)).into()),
     }
@@ -49,5 +49,5 @@ pub(crate) async fn sign_in(
 
 fn token(headers: &HeaderMap) -> Option<&str> {
     let (scheme, token) = headers.get(header::AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
-    scheme.eq_ignore_ascii_case(SCHEME).then(|| token.trim())
+    scheme.eq_ignore_ascii_case(AUTH_SCHEME).then(|| token.trim())
 }

@@ -1,10 +1,10 @@
 //! The sign-in page with its ways, the sign-in with a password, and the response to an admission by any way.
 
-use super::entry::{enter, return_path};
+use super::session_start::{enter, return_path};
 use super::{factor, sign_in_path};
-use crate::extract::Visit;
+use crate::extract::RequestContext;
 use crate::page_error::PageError;
-use crate::view::{Page, flash, render_as, status_with};
+use crate::view::{PageLayout, flash, render_as, status_with};
 use askama::Template;
 use axum::response::Response;
 use http::StatusCode;
@@ -14,20 +14,20 @@ use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::configuration::setup;
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::failure::problems::{Problems, Wrong};
-use passquorum_sites_engine::locale::{Key, text};
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::error::field_errors::{FieldErrors, RejectedForm};
+use passquorum_sites_engine::locale::{MessageKey, text};
 use passquorum_sites_engine::staff::sign_in;
-use passquorum_sites_engine::staff::sign_in::Admission;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::staff::sign_in::SignInDecision;
+use passquorum_sites_engine::visitor::FormData;
 
 #[derive(Template)]
 #[template(path = "admin/sign_in.html")]
 pub(super) struct SignInPage {
-    page: Page,
+    page: PageLayout,
     action: &'static str,
     name: String,
-    problems: Problems,
+    problems: FieldErrors,
     /// The address and the label of each way of single sign-on.
     ways: Vec<(String, String)>,
     has_passkeys: bool,
@@ -43,22 +43,22 @@ pub(super) struct SignInPage {
 impl SignInPage {
     pub(super) fn new(
         app: &App,
-        visit: &Visit,
+        visit: &RequestContext,
         site: Site,
         name: &str,
-        problems: Problems,
-    ) -> Result<Self, Failure> {
-        let page = Page::new(app, visit, site, Key("sign-in"))?;
+        problems: FieldErrors,
+    ) -> Result<Self, AppError> {
+        let page = PageLayout::new(app, visit, site, MessageKey("sign-in"))?;
         let config = app.ports.local_config();
         let usual = FactorSettings::default();
         let settings = config.as_ref().map_or(&usual, |config| &config.general.factors);
         let action = sign_in_path(site);
         let issuers = settings.staff.issuers.iter().filter_map(|name| settings.issuer(name)).map(|issuer| {
-            let label = page.say(&Key("sign-in-with").with("issuer", page.written(&issuer.label)));
+            let label = page.say(&MessageKey("sign-in-with").with("issuer", page.written(&issuer.label)));
             (format!("{action}/openid/{}", issuer.name.as_str()), label)
         });
         let kerberos = (!settings.staff.kerberos.is_empty())
-            .then(|| (format!("{action}/kerberos"), page.say(&Key("sign-in-kerberos").into())));
+            .then(|| (format!("{action}/kerberos"), page.say(&MessageKey("sign-in-kerberos").into())));
         Ok(Self {
             action,
             name: name.to_owned(),
@@ -77,17 +77,22 @@ impl SignInPage {
 }
 
 /// The sign-in page.
-pub(crate) async fn show_sign_in(app: App, visit: Visit, site: Site) -> Result<Response, PageError> {
-    let Wrong { problems, entered } = visit.wrong.clone().unwrap_or_default();
+pub(crate) async fn show_sign_in(app: App, visit: RequestContext, site: Site) -> Result<Response, PageError> {
+    let RejectedForm { problems, entered } = visit.wrong.clone().unwrap_or_default();
     let status = status_with(&problems);
-    let name = Form::from(entered).text("name").unwrap_or("").to_owned();
+    let name = FormData::from(entered).text("name").unwrap_or("").to_owned();
     render_as(status, &SignInPage::new(&app, &visit, site, &name, problems)?)
 }
 
 /// Signs in with a password, or begins the sign-in with a passkey.
-pub(crate) async fn sign_in(app: App, visit: Visit, form: Form, site: Site) -> Result<Response, PageError> {
+pub(crate) async fn sign_in(
+    app: App,
+    visit: RequestContext,
+    form: FormData,
+    site: Site,
+) -> Result<Response, PageError> {
     let typed = form.text("name").unwrap_or("").trim();
-    let mut problems = Problems::default();
+    let mut problems = FieldErrors::default();
     let attempt = if form.text("with-passkey").is_some() {
         let Some(name) = problems.take("name", LoginName::parse(typed).map_err(|_| text::NAME_INVALID))
         else {
@@ -115,25 +120,29 @@ pub(crate) async fn sign_in(app: App, visit: Visit, form: Form, site: Site) -> R
 }
 
 /// Sets the session's cookie and redirects into the site, or redirects to the page that asks for a factor.
-pub(crate) async fn admitted(app: &App, visit: &Visit, admission: Admission) -> Result<Response, PageError> {
+pub(crate) async fn admitted(
+    app: &App,
+    visit: &RequestContext,
+    admission: SignInDecision,
+) -> Result<Response, PageError> {
     match admission {
-        Admission::Session(staff) => {
+        SignInDecision::Session(staff) => {
             Ok(enter(app, visit, staff.site, staff.seal(&app.ports, visit.browser)?).await)
         }
-        Admission::Pending(pending) => factor::begin(app, visit, *pending).await,
+        SignInDecision::Pending(pending) => factor::begin(app, visit, *pending).await,
     }
 }
 
 /// Shows the form again, with what is wrong.
 fn sign_in_again(
     app: &App,
-    visit: &Visit,
+    visit: &RequestContext,
     site: Site,
     typed: &str,
-    problems: Problems,
+    problems: FieldErrors,
 ) -> Result<Response, PageError> {
-    let typed: String = typed.chars().take(LoginName::MAX).collect();
-    let wrong = Wrong { problems, entered: vec![("name".to_owned(), typed.clone())] };
+    let typed: String = typed.chars().take(LoginName::MAX_LEN).collect();
+    let wrong = RejectedForm { problems, entered: vec![("name".to_owned(), typed.clone())] };
     if let Some(told) = flash::wrong(app, visit, &wrong) {
         return Ok(told);
     }

@@ -4,7 +4,7 @@
 //! The logo has its own Content Security Policy. If a visitor opens it directly, nothing in it is run or loaded.
 
 use crate::page_error::PageError;
-use crate::static_files::{self, IMMUTABLE};
+use crate::static_files::{self, CACHE_CONTROL_IMMUTABLE};
 use axum::Router;
 use axum::extract::{Path, State};
 use axum::response::{IntoResponse, Response};
@@ -12,16 +12,18 @@ use axum::routing::get;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use http::{HeaderValue, header};
-use passquorum_domain::config::{Accent, Colour, ColourScheme, Logo, Looks, Picture, RealmConfig};
+use passquorum_domain::config::{
+    AccentColours, Branding, Colour, ColourScheme, ImageFormat, Logo, RealmConfig,
+};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 
 /// The Content Security Policy of a logo.
-const PICTURE_POLICY: &str = "default-src 'none'; style-src 'unsafe-inline'; sandbox";
+const LOGO_CSP: &str = "default-src 'none'; style-src 'unsafe-inline'; sandbox";
 
 /// The branding that the shell of a page shows.
-pub(crate) struct Branding {
+pub(crate) struct BrandingView {
     pub(crate) logo: String,
     pub(crate) dark_logo: Option<String>,
     /// Whether the logo is the organisation's own.
@@ -34,10 +36,10 @@ pub(crate) struct Branding {
     pub(crate) footer: Option<String>,
 }
 
-impl Branding {
+impl BrandingView {
     pub(crate) fn of(config: Option<&RealmConfig>) -> Self {
         let looks = config.map(|config| &config.general.looks);
-        let set = |text: fn(&Looks) -> &String| looks.map(text).filter(|text| !text.is_empty()).cloned();
+        let set = |text: fn(&Branding) -> &String| looks.map(text).filter(|text| !text.is_empty()).cloned();
         let logo = looks.and_then(|looks| looks.logo.as_ref());
         let dark_logo = looks.and_then(|looks| looks.dark_logo.as_ref());
         let served_at = |logo: &Logo| format!("/static/logo/{}", logo.hash());
@@ -62,7 +64,7 @@ pub(crate) struct LogoPreview {
 }
 
 impl LogoPreview {
-    pub(crate) fn of(looks: &Looks) -> Vec<Self> {
+    pub(crate) fn of(looks: &Branding) -> Vec<Self> {
         let preview = |(scheme, logo): (ColourScheme, Option<&Logo>)| {
             let kind = logo?.kind().ok()?.media_type();
             let bytes = logo?.as_bytes();
@@ -79,7 +81,7 @@ impl LogoPreview {
 
 /// The URL of the colours' style sheet. It contains the colours, so that any node can serve it whatever revision it
 /// has.
-pub fn address(accent: Accent) -> Option<String> {
+pub fn address(accent: AccentColours) -> Option<String> {
     let digits = |colour: Option<Colour>| {
         colour.map(|colour| colour.to_string().trim_start_matches('#').to_owned()).unwrap_or_default()
     };
@@ -93,41 +95,41 @@ pub(crate) fn routes() -> Router<App> {
 
 /// Serves this node's logo. If the URL names another hash, the response must not be cached.
 async fn logo(State(app): State<App>, Path(hash): Path<String>) -> Result<Response, PageError> {
-    let not_there = || Failure::new(ErrorCode::NotFound);
+    let not_there = || AppError::new(ErrorCode::NotFound);
     let config = app.ports.local_config().ok_or_else(not_there)?;
-    let Looks { logo, dark_logo, .. } = &config.general.looks;
+    let Branding { logo, dark_logo, .. } = &config.general.looks;
     let logo =
         dark_logo.as_ref().filter(|dark| dark.hash() == hash).or(logo.as_ref()).ok_or_else(not_there)?;
     let kind = logo.kind().map_err(|_| not_there())?;
-    Ok(picture(logo, kind, if logo.hash() == hash { IMMUTABLE } else { "no-store" }))
+    Ok(picture(logo, kind, if logo.hash() == hash { CACHE_CONTROL_IMMUTABLE } else { "no-store" }))
 }
 
-fn picture(logo: &Logo, kind: Picture, kept: &'static str) -> Response {
+fn picture(logo: &Logo, kind: ImageFormat, kept: &'static str) -> Response {
     let headers = [
         (header::CONTENT_TYPE, kind.media_type()),
-        (header::CONTENT_SECURITY_POLICY, PICTURE_POLICY),
+        (header::CONTENT_SECURITY_POLICY, LOGO_CSP),
         (header::CACHE_CONTROL, kept),
     ];
     (headers, logo.as_bytes().to_vec()).into_response()
 }
 
 async fn colours(Path(named): Path<String>) -> Result<Response, PageError> {
-    let not_there = || Failure::new(ErrorCode::NotFound);
+    let not_there = || AppError::new(ErrorCode::NotFound);
     let (light, dark) = named.split_once('-').ok_or_else(not_there)?;
     let colour = |digits: &str| match digits {
         "" => Ok(None),
         digits => format!("#{digits}").parse().map(Some).map_err(|_| not_there()),
     };
-    let accent = Accent { light: colour(light)?, dark: colour(dark)? };
+    let accent = AccentColours { light: colour(light)?, dark: colour(dark)? };
     let headers = [
         (header::CONTENT_TYPE, HeaderValue::from_static("text/css; charset=utf-8")),
-        (header::CACHE_CONTROL, HeaderValue::from_static(IMMUTABLE)),
+        (header::CACHE_CONTROL, HeaderValue::from_static(CACHE_CONTROL_IMMUTABLE)),
     ];
     Ok((headers, sheet(accent)).into_response())
 }
 
 /// The CSS variables that are derived from the accent colours.
-pub fn sheet(accent: Accent) -> String {
+pub fn sheet(accent: AccentColours) -> String {
     let tokens = |(mode, accent): (ColourScheme, Colour)| {
         format!(
             "@media (prefers-color-scheme: {}) {{ :root {{ --brand: {accent}; --brand-strong: {}; --on-brand: {}; --tint: {}; }} }}\n",

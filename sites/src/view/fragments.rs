@@ -3,11 +3,11 @@
 //! askama compiles an included or extended template again for each use, and a template with a type of its own only once.
 //! Such a type is `HtmlSafe` because its template escapes every value.
 
-use super::Page;
+use super::PageLayout;
 use super::input_attributes::InputAttributes;
 use askama::Template;
 use askama::filters::HtmlSafe;
-use passquorum_sites_engine::failure::problems::Problems;
+use passquorum_sites_engine::error::field_errors::FieldErrors;
 use passquorum_sites_engine::visitor::step_form::{InputKind, StepForm};
 
 /// The parts of the layout, in order. `layout/base.html` puts a page's blocks between them.
@@ -22,7 +22,7 @@ enum ShellPart {
 #[derive(Template)]
 #[template(path = "layout/shell.html")]
 pub(crate) struct ShellHtml<'a> {
-    page: &'a Page,
+    page: &'a PageLayout,
     part: ShellPart,
 }
 
@@ -31,7 +31,7 @@ impl HtmlSafe for ShellHtml<'_> {}
 #[derive(Template)]
 #[template(path = "admin/navigation.html")]
 pub(crate) struct AdminNavigationHtml<'a> {
-    page: &'a Page,
+    page: &'a PageLayout,
     /// The path of the current entry of the menu.
     part: &'a str,
 }
@@ -41,8 +41,8 @@ impl HtmlSafe for AdminNavigationHtml<'_> {}
 #[derive(Template)]
 #[template(path = "layout/problems.html")]
 pub(crate) struct ProblemSummaryHtml<'a> {
-    page: &'a Page,
-    problems: &'a Problems,
+    page: &'a PageLayout,
+    problems: &'a FieldErrors,
 }
 
 impl HtmlSafe for ProblemSummaryHtml<'_> {}
@@ -50,14 +50,14 @@ impl HtmlSafe for ProblemSummaryHtml<'_> {}
 #[derive(Template)]
 #[template(path = "layout/step_fields.html")]
 pub(crate) struct StepFieldsHtml<'a> {
-    page: &'a Page,
+    page: &'a PageLayout,
     form: &'a StepForm,
-    problems: &'a Problems,
+    problems: &'a FieldErrors,
 }
 
 impl HtmlSafe for StepFieldsHtml<'_> {}
 
-impl Page {
+impl PageLayout {
     pub(crate) fn document_start(&self) -> ShellHtml<'_> {
         ShellHtml { page: self, part: ShellPart::DocumentStart }
     }
@@ -78,14 +78,14 @@ impl Page {
         AdminNavigationHtml { page: self, part }
     }
 
-    pub(crate) fn problem_summary<'a>(&'a self, problems: &'a Problems) -> ProblemSummaryHtml<'a> {
+    pub(crate) fn problem_summary<'a>(&'a self, problems: &'a FieldErrors) -> ProblemSummaryHtml<'a> {
         ProblemSummaryHtml { page: self, problems }
     }
 
     pub(crate) fn step_fields<'a>(
         &'a self,
         form: &'a StepForm,
-        problems: &'a Problems,
+        problems: &'a FieldErrors,
     ) -> StepFieldsHtml<'a> {
         StepFieldsHtml { page: self, form, problems }
     }

@@ -1,6 +1,6 @@
 //! The HTML attributes that control how a browser treats the input in a field.
 
-use passquorum_sites_engine::visitor::step_form::Typing;
+use passquorum_sites_engine::visitor::step_form::TextInputKind;
 
 /// The attributes of an input.
 pub(crate) struct InputAttributes {
@@ -17,7 +17,7 @@ pub(crate) struct InputAttributes {
 }
 
 impl InputAttributes {
-    pub(crate) fn of(typing: &Typing) -> Self {
+    pub(crate) fn of(typing: &TextInputKind) -> Self {
         let secret = Self {
             kind: "password",
             direction: "auto",
@@ -31,17 +31,17 @@ impl InputAttributes {
         let text = Self { kind: "text", ..secret };
         let digits = Self { direction: "ltr", keys: Some("numeric"), ..text };
         match typing {
-            Typing::Words => Self { capitals: "sentences", is_checked: true, ..text },
-            Typing::Secret => secret,
-            Typing::Answer => Self { is_masked: true, ..text },
-            Typing::Password => Self { complete: "current-password", ..password },
-            Typing::NewPassword => Self { complete: "new-password", ..password },
-            Typing::MailAddress => Self { kind: "email", complete: "email", direction: "ltr", ..text },
-            Typing::Code => Self { complete: "one-time-code", ..digits },
-            Typing::Passcode => {
+            TextInputKind::Words => Self { capitals: "sentences", is_checked: true, ..text },
+            TextInputKind::Secret => secret,
+            TextInputKind::Answer => Self { is_masked: true, ..text },
+            TextInputKind::Password => Self { complete: "current-password", ..password },
+            TextInputKind::NewPassword => Self { complete: "new-password", ..password },
+            TextInputKind::MailAddress => Self { kind: "email", complete: "email", direction: "ltr", ..text },
+            TextInputKind::Code => Self { complete: "one-time-code", ..digits },
+            TextInputKind::Passcode => {
                 Self { complete: "one-time-code", capitals: "characters", direction: "ltr", ..text }
             }
-            Typing::Number => digits,
+            TextInputKind::Number => digits,
         }
     }
 }

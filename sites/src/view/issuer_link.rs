@@ -2,45 +2,53 @@
 //!
 //! The return address is the same for all pages of a site. So the state carries a note that names the form.
 
-use crate::extract::Visit;
+use crate::extract::RequestContext;
 use passquorum_domain::types::address::SiteUrl;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::locale::{Key, Message};
-use passquorum_sites_engine::methods::openid::{LINK, Return, return_address, returning_to};
-use passquorum_sites_engine::visitor::step_form::{Field, InputKind, StepForm};
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::locale::{Message, MessageKey};
+use passquorum_sites_engine::methods::openid::{
+    AuthorizationResponse, ISSUER_LINK_FIELD, return_address, returning_to,
+};
+use passquorum_sites_engine::visitor::step_form::{InputKind, StepField, StepForm};
 
 /// The form that takes a return.
-pub(crate) struct Waiting {
+pub(crate) struct CallbackTarget {
     /// The URL to which the form is sent.
     pub(crate) action: String,
     /// The id of the step in its form.
     pub(crate) marker: String,
 }
 
-impl Waiting {
+impl CallbackTarget {
     /// The form that a return names. Anyone can forge it, so the caller must check the action.
-    pub(crate) fn of(returned: &Return) -> Option<Self> {
+    pub(crate) fn of(returned: &AuthorizationResponse) -> Option<Self> {
         let note = returned.note()?;
         let (action, marker) = note.split_once(' ')?;
         Some(Self { action: action.to_owned(), marker: marker.to_owned() })
     }
 
     /// The link, with the way back to this form.
-    pub(crate) fn link(&self, app: &App, visit: &Visit, link: &str) -> Result<String, Failure> {
+    pub(crate) fn link(&self, app: &App, visit: &RequestContext, link: &str) -> Result<String, AppError> {
         let note = format!("{} {}", self.action, self.marker);
         returning_to(link, &return_address(&site_of(app, visit)?), &note)
-            .ok_or_else(|| Failure::internal("a link to an issuer has no return address"))
+            .ok_or_else(|| AppError::internal("a link to an issuer has no return address"))
     }
 
     /// Changes the link in a step, if it has one. A link that could not lead back gives way to the reason.
-    pub(crate) fn lead_back(&self, app: &App, visit: &Visit, form: &mut StepForm) {
+    pub(crate) fn lead_back(&self, app: &App, visit: &RequestContext, form: &mut StepForm) {
         let fields = form.groups.iter_mut().flat_map(|group| &mut group.fields);
-        for field in fields.filter(|field| field.name == LINK && matches!(field.takes, InputKind::Link)) {
+        for field in
+            fields.filter(|field| field.name == ISSUER_LINK_FIELD && matches!(field.takes, InputKind::Link))
+        {
             match self.link(app, visit, &field.value) {
                 Ok(link) => field.value = link,
                 Err(failure) => {
-                    *field = Field::new(LINK, visit.spoken.texts.say(&failure.what()), InputKind::Note)
+                    *field = StepField::new(
+                        ISSUER_LINK_FIELD,
+                        visit.spoken.texts.say(&failure.what()),
+                        InputKind::Note,
+                    )
                 }
             }
         }
@@ -48,16 +56,16 @@ impl Waiting {
 }
 
 /// The site that the browser uses. Its cookies reach no other one.
-pub(crate) fn site_of(app: &App, visit: &Visit) -> Result<SiteUrl, Failure> {
+pub(crate) fn site_of(app: &App, visit: &RequestContext) -> Result<SiteUrl, AppError> {
     let config = app.ports.local_config();
     let sites = config.as_ref().map_or([].as_slice(), |config| &config.general.factors.sites);
     let used = visit.host.as_ref().and_then(|host| format!("https://{host}").parse::<SiteUrl>().ok());
     let at_host = sites.iter().filter(|site| used.as_ref().is_none_or(|used| used.origin() == site.origin()));
     let site = at_host.min_by_key(|site| site.prefix() != visit.prefix.as_str());
     site.cloned().ok_or_else(|| {
-        let message = sites.first().map_or(Message::from(Key("method-gone")), |first| {
-            Key("identity-other-site").with("site", first.origin() + first.prefix())
+        let message = sites.first().map_or(Message::from(MessageKey("method-gone")), |first| {
+            MessageKey("identity-other-site").with("site", first.origin() + first.prefix())
         });
-        Failure::bad_input(message)
+        AppError::bad_input(message)
     })
 }

@@ -1,13 +1,13 @@
 //! The menu of a site, and the icons of menus and tiles.
 
 use http::Method;
-use passquorum_sites_engine::staff::permission::Rights;
+use passquorum_sites_engine::staff::permission::AdminRights;
 
 /// The pages of a site, and which of them a signed-in user may open.
 pub(crate) struct SiteMap {
     pub(crate) sections: &'static [MenuSection],
     /// Whether a user with these rights may request a URL of the site.
-    pub(crate) is_open: fn(&Method, &str, &Rights) -> bool,
+    pub(crate) is_open: fn(&Method, &str, &AdminRights) -> bool,
 }
 
 /// An entry of the menu. It leads to the first of its pages that the user may open.
@@ -19,7 +19,7 @@ pub(crate) struct MenuSection {
 }
 
 /// A link to the place where a common job is done.
-pub(crate) struct Shortcut {
+pub(crate) struct ShortcutLink {
     pub(crate) group: &'static str,
     pub(crate) address: String,
     pub(crate) label: &'static str,

@@ -13,9 +13,9 @@ use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, RealmConfig};
 use passquorum_domain::policy::qa::QuestionKind;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
-use passquorum_sites::Access;
+use passquorum_sites::RouteAccess;
 use passquorum_sites::admin::ROUTES;
 use std::sync::Arc;
 
@@ -44,17 +44,17 @@ async fn only_the_sign_in_answers_who_is_not_signed_in() {
         browser.get("/admin/sign-in").await;
         let path = concrete(route.path);
         match (route.access, route.method == Method::GET) {
-            (Access::Open, _) => {
+            (RouteAccess::Public, _) => {
                 assert!(
                     path.starts_with("/admin/sign-in")
                         || ["/admin/setup", "/admin/setup/lookup"].contains(&path.as_ref()),
                     "{path}"
                 )
             }
-            (Access::SignedIn, true) => {
+            (RouteAccess::SignedIn, true) => {
                 assert_eq!(location(&look(&mut browser, &path).await), "/admin/sign-in", "{path}")
             }
-            (Access::SignedIn, false) => {
+            (RouteAccess::SignedIn, false) => {
                 let page = browser.submit(&path, &[("revision", "0")]).await;
                 assert_eq!(page.status, StatusCode::UNAUTHORIZED, "{path}");
                 assert!(page.html.contains("PQ-UNAUTHENTICATED"));
@@ -388,7 +388,7 @@ async fn an_access_password_is_written_and_never_shown() {
     assert_eq!(location(&send(&mut browser, &path, &fields_of(&form)).await), format!("{path}?saved=2"));
     let after = sealed(&world);
     let context = config(&world).connections[1].id.0;
-    let opened = world.vault.open(Purpose::ServiceAccount, context.as_bytes(), &after).unwrap();
+    let opened = world.vault.open(KeyPurpose::ServiceAccount, context.as_bytes(), &after).unwrap();
     assert_eq!(opened.as_slice(), b"planted-other", "what was typed before the way back is what is saved");
     assert!(after != before);
     let before = after;

@@ -6,7 +6,6 @@ mod backups;
 mod bundles;
 mod connected_systems;
 mod directory;
-mod document;
 mod factors;
 mod first_password;
 mod helpdesk;
@@ -14,6 +13,7 @@ mod labels;
 mod limits;
 mod methods;
 mod monitors;
+mod openapi;
 mod openid;
 mod profiles;
 mod reports;
@@ -35,7 +35,7 @@ use passquorum_domain::ports::{Clock, Vault};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::token::{ApiScope, ApiToken};
 use passquorum_domain::types::ids::{ApiTokenId, KeyedHash};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use passquorum_sites::api::{ApiAccess, ROUTES};
 use passquorum_sites::{LocalOperator, PeerAddress, SiteSettings, Sites};
@@ -96,7 +96,8 @@ impl Api {
 
     fn token(&self, id: u128, secret: &str, scopes: &[ApiScope], life: Option<Span>) -> String {
         let id = ApiTokenId(Uuid::from_u128(id));
-        let secret_hash: KeyedHash = self.world.vault.keyed_hash(Purpose::Token, secret.as_bytes()).unwrap();
+        let secret_hash: KeyedHash =
+            self.world.vault.keyed_hash(KeyPurpose::Token, secret.as_bytes()).unwrap();
         let token = ApiToken {
             id,
             secret: secret_hash,
@@ -158,7 +159,7 @@ async fn no_route_answers_without_credentials_but_those_that_need_none() {
             Request::builder().method(&route.method).uri(concrete(route.path)).body(Body::empty()).unwrap();
         let answer = api.send(request).await;
         match route.access {
-            ApiAccess::Open => assert!(OPEN.contains(&route.path), "{}", route.path),
+            ApiAccess::Public => assert!(OPEN.contains(&route.path), "{}", route.path),
             ApiAccess::Scope(_) | ApiAccess::Monitor => drop(answer.problem(401, "PQ-UNAUTHENTICATED")),
         }
     }

@@ -9,7 +9,7 @@ use crate::perimeter::Wire;
 use crate::staff::{administrator, fields_of, location, send, set};
 use http::StatusCode;
 use passquorum_domain::policy::workflow::*;
-use passquorum_domain::ports::{Answered, ExtensionError, Phase, ScriptFault, ScriptInput};
+use passquorum_domain::ports::{ExtensionError, ScriptError, ScriptInput, ScriptOutput, ScriptPhase};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::ids::WorkflowId;
 use std::sync::{Arc, OnceLock};
@@ -19,8 +19,8 @@ use uuid::Uuid;
 const FORGOT: WorkflowId = WorkflowId(Uuid::from_u128(101));
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 
-fn around(command: Option<&str>) -> Option<Box<Hooks>> {
-    Some(Box::new(Hooks {
+fn around(command: Option<&str>) -> Option<Box<ActivityHooks>> {
+    Some(Box::new(ActivityHooks {
         script: "fn pre_load(run) {}".into(),
         reads: ["department".parse().unwrap()].into(),
         command: command.map(|name| name.parse().unwrap()),
@@ -45,10 +45,10 @@ async fn proved(world: &World) -> (Browser, Page) {
     (browser, page)
 }
 
-fn refusing(at: Phase) -> impl Fn(&ScriptInput) -> Result<Answered, ExtensionError> {
+fn refusing(at: ScriptPhase) -> impl Fn(&ScriptInput) -> Result<ScriptOutput, ExtensionError> {
     move |told| {
         let refuse = (told.phase == at).then(|| "Not <now>.".to_owned());
-        Ok(Answered { refuse, ..Answered::default() })
+        Ok(ScriptOutput { refuse, ..ScriptOutput::default() })
     }
 }
 
@@ -69,10 +69,13 @@ async fn a_script_is_asked_before_the_page_and_before_the_deed_and_keeps_values_
     let world = World::with_steps(vec![password(), reset(None), Activity::Custom(Box::new(own))]);
     world.extensions.answer(|told| {
         Ok(match told.phase {
-            Phase::PreLoad => Answered { show: vec!["Office <hours> only.".into()], ..Answered::default() },
-            _ => {
-                Answered { set: [("seen".parse().unwrap(), "yes".to_owned())].into(), ..Answered::default() }
+            ScriptPhase::PreLoad => {
+                ScriptOutput { show: vec!["Office <hours> only.".into()], ..ScriptOutput::default() }
             }
+            _ => ScriptOutput {
+                set: [("seen".parse().unwrap(), "yes".to_owned())].into(),
+                ..ScriptOutput::default()
+            },
         })
     });
     let (mut browser, page) = proved(&world).await;
@@ -107,8 +110,8 @@ async fn a_long_value_of_a_script_is_kept_in_the_realm_and_reaches_the_next_step
         CustomActivity { name: "Badge".into(), script: "fn pre_load(run) {}".into(), ..Default::default() };
     let world = World::with_steps(vec![password(), reset(None), Activity::Custom(Box::new(own))]);
     world.extensions.answer(|told| {
-        let set = (told.phase != Phase::PreLoad).then(|| ("long".parse().unwrap(), "x".repeat(780)));
-        Ok(Answered { set: set.into_iter().collect(), ..Answered::default() })
+        let set = (told.phase != ScriptPhase::PreLoad).then(|| ("long".parse().unwrap(), "x".repeat(780)));
+        Ok(ScriptOutput { set: set.into_iter().collect(), ..ScriptOutput::default() })
     });
     let (mut browser, _) = proved(&world).await;
     browser.node = world.perimeter(Wire::to(&world));
@@ -120,7 +123,7 @@ async fn a_long_value_of_a_script_is_kept_in_the_realm_and_reaches_the_next_step
 #[tokio::test]
 async fn who_is_refused_reads_why_and_nothing_is_done() {
     let world = World::with_steps(vec![password(), reset(None)]);
-    for phase in [Phase::PostLoad, Phase::PreExecuting] {
+    for phase in [ScriptPhase::PostLoad, ScriptPhase::PreExecuting] {
         world.extensions.answer(refusing(phase));
         let (mut browser, _) = proved(&world).await;
         let page = browser.post(STEP, &NEW).await;
@@ -131,9 +134,9 @@ async fn who_is_refused_reads_why_and_nothing_is_done() {
         assert!(page.html.contains("Not &#60;now&#62;.") && !has_new_password(&world), "{}", page.html);
         world.extensions.told();
     }
-    world.extensions.answer(|_| Ok(Answered::default()));
+    world.extensions.answer(|_| Ok(ScriptOutput::default()));
     let (mut browser, _) = proved(&world).await;
-    world.extensions.answer(refusing(Phase::PreLoad));
+    world.extensions.answer(refusing(ScriptPhase::PreLoad));
     world.extensions.told();
     let sent = browser.post(STEP, &NEW).await;
     world.extensions.told();
@@ -144,36 +147,34 @@ async fn who_is_refused_reads_why_and_nothing_is_done() {
         assert!(page.html.contains("Not &#60;now&#62;.") && !has_new_password(&world), "{}", page.html);
     }
     assert_eq!(tickets(&world), []);
-    world.extensions.answer(|_| Ok(Answered::default()));
+    world.extensions.answer(|_| Ok(ScriptOutput::default()));
     browser.get(STEP).await;
     assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password has been changed");
 }
 
 #[tokio::test]
 async fn what_fails_stops_the_activity() {
-    let fault = ScriptFault { line: 3, column: 1, message: "secret detail".into() };
+    let fault = ScriptError { line: 3, column: 1, message: "secret detail".into() };
     for (at, error, code) in [
-        (Phase::PreLoad, ExtensionError::Script(fault.clone()), "PQ-SCRIPT-FAILED"),
-        (Phase::PostLoad, ExtensionError::Script(fault), "PQ-SCRIPT-FAILED"),
-        (Phase::PreExecuting, ExtensionError::Stopped("secret detail".into()), "PQ-SCRIPT-FAILED"),
-        (Phase::PreExecuting, ExtensionError::Busy, "PQ-BUSY"),
-        (Phase::Executing, ExtensionError::Failed("secret detail".into()), "PQ-COMMAND-FAILED"),
-        (Phase::Executing, ExtensionError::Unknown("secret detail".into()), "PQ-COMMAND-FAILED"),
+        (ScriptPhase::PreLoad, ExtensionError::Script(fault.clone()), "PQ-SCRIPT-FAILED"),
+        (ScriptPhase::PostLoad, ExtensionError::Script(fault), "PQ-SCRIPT-FAILED"),
+        (ScriptPhase::PreExecuting, ExtensionError::Stopped("secret detail".into()), "PQ-SCRIPT-FAILED"),
+        (ScriptPhase::PreExecuting, ExtensionError::Busy, "PQ-BUSY"),
+        (ScriptPhase::Executing, ExtensionError::Failed("secret detail".into()), "PQ-COMMAND-FAILED"),
+        (ScriptPhase::Executing, ExtensionError::Unknown("secret detail".into()), "PQ-COMMAND-FAILED"),
     ] {
         let world = World::with_steps(vec![password(), reset(Some(FakeExtensions::COMMAND))]);
-        world.extensions.answer(
-            move |told| {
-                if told.phase == at { Err(error.clone()) } else { Ok(Answered::default()) }
-            },
-        );
+        world.extensions.answer(move |told| {
+            if told.phase == at { Err(error.clone()) } else { Ok(ScriptOutput::default()) }
+        });
         let (mut browser, mut page) = proved(&world).await;
-        if at != Phase::PreLoad {
+        if at != ScriptPhase::PreLoad {
             page = browser.post(STEP, &NEW).await;
         }
         assert!(page.html.contains(code) && !page.html.contains("secret detail"), "{}", page.html);
         assert!(!has_new_password(&world) && !tickets(&world).contains(&TicketKind::Reset), "{at:?}");
         // Once the script answers again, the same run continues.
-        world.extensions.answer(|_| Ok(Answered::default()));
+        world.extensions.answer(|_| Ok(ScriptOutput::default()));
         browser.get(STEP).await;
         assert_eq!(browser.post(STEP, &NEW).await.heading(), "Your password has been changed", "{at:?}");
     }
@@ -185,7 +186,7 @@ async fn what_fails_stops_the_activity() {
 #[tokio::test]
 async fn a_command_is_asked_first_under_a_ticket_of_its_own_and_may_refuse() {
     let world = World::with_steps(vec![password(), reset(Some(FakeExtensions::COMMAND))]);
-    world.extensions.answer(refusing(Phase::Executing));
+    world.extensions.answer(refusing(ScriptPhase::Executing));
     let (mut browser, _) = proved(&world).await;
     let page = browser.post(STEP, &NEW).await;
     assert!(page.html.contains("Not &#60;now&#62;.") && !has_new_password(&world), "{}", page.html);
@@ -193,7 +194,7 @@ async fn a_command_is_asked_first_under_a_ticket_of_its_own_and_may_refuse() {
     assert!(told.contains(r#""person":""#) && !told.contains("Horse"), "{told}");
     assert_eq!(tickets(&world), [TicketKind::RunCommand]);
 
-    world.extensions.answer(|_| Ok(Answered::default()));
+    world.extensions.answer(|_| Ok(ScriptOutput::default()));
     world.directory.set_controller(Controller::Remembers);
     let page = browser.post(STEP, &NEW).await;
     assert!(page.status == StatusCode::UNPROCESSABLE_ENTITY && !has_new_password(&world), "{}", page.html);
@@ -214,10 +215,10 @@ async fn whoever_goes_away_while_a_command_is_asked_has_the_new_password_all_the
     let request = Arc::new(OnceLock::<AbortHandle>::new());
     let asking = Arc::clone(&request);
     world.extensions.answer(move |told| {
-        if told.phase == Phase::Executing {
+        if told.phase == ScriptPhase::Executing {
             asking.get().unwrap().abort();
         }
-        Ok(Answered::default())
+        Ok(ScriptOutput::default())
     });
     let sent = tokio::spawn(async move { browser.post(STEP, &NEW).await });
     request.set(sent.abort_handle()).unwrap();
@@ -235,7 +236,7 @@ async fn whoever_goes_away_while_a_command_is_asked_has_the_new_password_all_the
 async fn a_changed_password_is_proved_on_a_page_before_its_script() {
     let change = Activity::ChangePassword(ChangePassword { around: around(None) });
     let world = World::with_steps(vec![password(), change]);
-    world.extensions.answer(refusing(Phase::PreLoad));
+    world.extensions.answer(refusing(ScriptPhase::PreLoad));
     for (name, typed) in [("nobody", "Alice-0ld-Secret"), ("alice", "Wrong-0ld-Secret")] {
         let mut browser = Browser::new(world.node("n1"));
         start(&mut browser, "forgot-password", name).await;
@@ -271,7 +272,7 @@ async fn an_administrator_writes_one_in_the_designer_and_tries_it() {
 
     set(&mut fields, "tester", "alice");
     set(&mut fields, "do", "try");
-    world.extensions.answer(|_| Ok(Answered { show: vec!["Hello.".into()], ..Answered::default() }));
+    world.extensions.answer(|_| Ok(ScriptOutput { show: vec!["Hello.".into()], ..ScriptOutput::default() }));
     let tried = send(&mut browser, &path, &fields).await;
     for text in [
         "<li>Hello.</li>",
@@ -281,7 +282,7 @@ async fn an_administrator_writes_one_in_the_designer_and_tries_it() {
         assert!(tried.html.contains(text), "{text} is missing in {}", tried.html);
     }
     set(&mut fields, "a.1.around.command", "");
-    world.extensions.answer(refusing(Phase::PreExecuting));
+    world.extensions.answer(refusing(ScriptPhase::PreExecuting));
     let tried = send(&mut browser, &path, &fields).await;
     assert!(tried.html.contains("<p class=\"wrong\">Not &#60;now&#62;.</p>"), "{}", tried.html);
     set(&mut fields, "do", "preview.2");

@@ -15,7 +15,7 @@ use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::ports::Clock as _;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::bulk_task::{BulkStatus, BulkStep, BulkTask};
 use passquorum_domain::state::command::Action;
@@ -321,7 +321,7 @@ async fn the_next_leader_goes_on_and_the_audit_has_each_user_once() {
     assert_eq!((task.done, task.taken), (0, 48));
 
     let before = world.consensus.state();
-    let mut restarted = State::default();
+    let mut restarted = RealmState::default();
     before
         .cell_keys()
         .for_each(|key| restarted.restore_cell(key.clone(), before.cell(&key).unwrap()).unwrap());
@@ -393,7 +393,7 @@ async fn the_realm_keeps_ten_tasks_for_a_week() {
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let fields = [STAFF, FORCE];
-    for _ in 0..BulkTask::MOST_KEPT {
+    for _ in 0..BulkTask::MAX_STORED {
         request(&mut browser, &fields).await;
     }
     let shown = dry_run(&mut browser, &fields).await;
@@ -401,7 +401,7 @@ async fn the_realm_keeps_ten_tasks_for_a_week() {
     work_off(&world, 1).await;
     request(&mut browser, &fields).await;
     work_off(&world, 1).await;
-    assert_eq!(world.consensus.state().bulk_tasks().count(), BulkTask::MOST_KEPT);
+    assert_eq!(world.consensus.state().bulk_tasks().count(), BulkTask::MAX_STORED);
     world.clock.forward(Span::days(8));
     world.ports().commit(Actor::Realm, Action::Sweep).await.unwrap();
     let state = world.consensus.state();

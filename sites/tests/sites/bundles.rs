@@ -165,7 +165,7 @@ async fn questions_that_are_asked_for_one_by_one_are_those_with_the_same_words_h
     let world = World::raised();
     let mut browser = administrator(&world).await;
     let theirs = QuestionId(Uuid::from_u128(0xe0));
-    let asks = QuestionAuthentication::asking(AskedQuestions::These(vec![theirs]));
+    let asks = QuestionAuthentication::asking(QuestionSelection::These(vec![theirs]));
     let proves = Activity::AuthenticateWithQuestions(asks);
     let acts = Activity::UnlockAccount(UnlockAccount::default());
     let workflow = Workflow { activities: vec![proves, acts], ..badge(None) };
@@ -184,7 +184,7 @@ async fn questions_that_are_asked_for_one_by_one_are_those_with_the_same_words_h
     assert_eq!(saved.status, StatusCode::SEE_OTHER, "{}", saved.html);
     let taken = policy(&world).workflows.pop().unwrap();
     let asked = taken.activities[0].asked_questions().unwrap();
-    assert_eq!(asked.ask, AskedQuestions::These(vec![own.id]));
+    assert_eq!(asked.ask, QuestionSelection::These(vec![own.id]));
 }
 
 #[tokio::test]

@@ -8,7 +8,7 @@ use crate::perimeter::Wire;
 use crate::staff::{administrator, fields_of, location, send, set};
 use http::StatusCode;
 use passquorum_domain::policy::workflow::*;
-use passquorum_domain::ports::{Answered, ExtensionError, Phase, ScriptFault};
+use passquorum_domain::ports::{ExtensionError, ScriptError, ScriptOutput, ScriptPhase};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult, TicketState};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::WorkflowId;
@@ -59,8 +59,8 @@ pub(crate) async fn at_the_form(world: &World) -> (Browser, Page) {
     (browser, page)
 }
 
-fn set_value(name: &str, value: &str) -> Answered {
-    Answered { set: [(name.parse().unwrap(), value.to_owned())].into(), ..Answered::default() }
+fn set_value(name: &str, value: &str) -> ScriptOutput {
+    ScriptOutput { set: [(name.parse().unwrap(), value.to_owned())].into(), ..ScriptOutput::default() }
 }
 
 fn commands(world: &World) -> Vec<TicketResult> {
@@ -78,10 +78,12 @@ async fn a_form_is_shown_filled_in_and_given_to_script_and_command() {
     let world = world(vec![badge(), CustomActivity { command: None, controls: Vec::new(), ..badge() }]);
     world.extensions.answer(|told| {
         Ok(match told.phase {
-            Phase::PreLoad => Answered { show: vec!["Hello <b>Alice</b>.".into()], ..Answered::default() },
-            Phase::PostLoad => set_value("seen", "yes"),
-            Phase::PreExecuting => Answered::default(),
-            Phase::Executing => set_value("ticket", "T-7"),
+            ScriptPhase::PreLoad => {
+                ScriptOutput { show: vec!["Hello <b>Alice</b>.".into()], ..ScriptOutput::default() }
+            }
+            ScriptPhase::PostLoad => set_value("seen", "yes"),
+            ScriptPhase::PreExecuting => ScriptOutput::default(),
+            ScriptPhase::Executing => set_value("ticket", "T-7"),
         })
     });
     let (mut browser, page) = at_the_form(&world).await;
@@ -122,13 +124,15 @@ async fn a_form_is_shown_filled_in_and_given_to_script_and_command() {
 #[tokio::test]
 async fn who_is_refused_reads_why_and_stays() {
     let world = world(vec![badge()]);
-    let refusing = |at: Phase| {
+    let refusing = |at: ScriptPhase| {
         move |told: &passquorum_domain::ports::ScriptInput| {
             let refuse = (told.phase == at).then(|| "Not <you>.".to_owned());
-            Ok(Answered { refuse, ..Answered::default() })
+            Ok(ScriptOutput { refuse, ..ScriptOutput::default() })
         }
     };
-    for phase in [Phase::PostLoad, Phase::PreExecuting, Phase::Executing, Phase::Executing] {
+    for phase in
+        [ScriptPhase::PostLoad, ScriptPhase::PreExecuting, ScriptPhase::Executing, ScriptPhase::Executing]
+    {
         world.extensions.answer(refusing(phase));
         let (mut browser, _) = at_the_form(&world).await;
         let page = browser.post(STEP, &FILLED).await;
@@ -136,9 +140,9 @@ async fn who_is_refused_reads_why_and_stays() {
         assert!(page.html.contains("Not &#60;you&#62;."), "{}", page.html);
     }
     assert_eq!(commands(&world).len(), 2);
-    world.extensions.answer(|_| Ok(Answered::default()));
+    world.extensions.answer(|_| Ok(ScriptOutput::default()));
     let (mut browser, _) = at_the_form(&world).await;
-    world.extensions.answer(refusing(Phase::PreLoad));
+    world.extensions.answer(refusing(ScriptPhase::PreLoad));
     // A post is refused like the page itself, whether its form was opened earlier or never shown.
     for page in [browser.post(STEP, &FILLED).await, at_the_form(&world).await.1] {
         assert!(page.status == StatusCode::FORBIDDEN, "{}", page.html);
@@ -151,7 +155,7 @@ async fn who_is_refused_reads_why_and_stays() {
 async fn what_fails_is_told_with_a_code_and_what_was_cut_off_is_not_known() {
     let fails = [
         (
-            ExtensionError::Script(ScriptFault { line: 3, column: 1, message: "secret detail".into() }),
+            ExtensionError::Script(ScriptError { line: 3, column: 1, message: "secret detail".into() }),
             "PQ-SCRIPT-FAILED",
         ),
         (ExtensionError::Stopped("secret detail".into()), "PQ-SCRIPT-FAILED"),
@@ -161,14 +165,12 @@ async fn what_fails_is_told_with_a_code_and_what_was_cut_off_is_not_known() {
     ];
     for (error, code) in fails {
         let is_script = matches!(error, ExtensionError::Script(_) | ExtensionError::Stopped(_));
-        let at = if is_script { Phase::PostLoad } else { Phase::Executing };
+        let at = if is_script { ScriptPhase::PostLoad } else { ScriptPhase::Executing };
         let world = world(vec![badge()]);
         let answer = error.clone();
-        world.extensions.answer(
-            move |told| {
-                if told.phase == at { Err(answer.clone()) } else { Ok(Answered::default()) }
-            },
-        );
+        world.extensions.answer(move |told| {
+            if told.phase == at { Err(answer.clone()) } else { Ok(ScriptOutput::default()) }
+        });
         let (mut browser, _) = at_the_form(&world).await;
         let page = browser.post(STEP, &FILLED).await;
         assert!(page.html.contains(code) && !page.html.contains("secret detail"), "{}", page.html);
@@ -190,10 +192,12 @@ async fn what_fails_is_told_with_a_code_and_what_was_cut_off_is_not_known() {
 
 #[tokio::test]
 async fn an_activity_that_keeps_too_much_fails_and_a_command_that_does_is_not_known() {
-    for (at, code) in [(Phase::PostLoad, "PQ-SCRIPT-FAILED"), (Phase::Executing, "PQ-UNKNOWN-OUTCOME")] {
+    for (at, code) in
+        [(ScriptPhase::PostLoad, "PQ-SCRIPT-FAILED"), (ScriptPhase::Executing, "PQ-UNKNOWN-OUTCOME")]
+    {
         let world = world(vec![badge()]);
         world.extensions.answer(move |told| {
-            Ok(if told.phase == at { set_value("much", &"x".repeat(900)) } else { Answered::default() })
+            Ok(if told.phase == at { set_value("much", &"x".repeat(900)) } else { ScriptOutput::default() })
         });
         let (mut browser, _) = at_the_form(&world).await;
         assert!(browser.post(STEP, &FILLED).await.html.contains(code), "{code}");
@@ -250,11 +254,11 @@ async fn an_administrator_makes_one_in_the_designer_and_tries_it() {
 
     set(&mut fields, "tester", "alice");
     set(&mut fields, "do", "try");
-    let fault = ScriptFault { line: 1, column: 5, message: "it gives up".into() };
+    let fault = ScriptError { line: 1, column: 5, message: "it gives up".into() };
     world.extensions.answer(move |_| Err(fault.clone().into()));
     let tried = send(&mut browser, &path, &fields).await;
     assert!(tried.html.contains("the script fails: line 1, column 5: it gives up"), "{}", tried.html);
-    world.extensions.answer(|_| Ok(Answered { show: vec!["Hello.".into()], ..Answered::default() }));
+    world.extensions.answer(|_| Ok(ScriptOutput { show: vec!["Hello.".into()], ..ScriptOutput::default() }));
     let tried = send(&mut browser, &path, &fields).await;
     for text in
         ["<li>Hello.</li>", "run the command other", "The settings of this node do not allow a command"]

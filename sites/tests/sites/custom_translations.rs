@@ -9,7 +9,7 @@ use crate::fakes::POLICY;
 use crate::perimeter::Wire;
 use crate::staff::{administrator, fields_of, location, send, set};
 use passquorum_domain::policy::workflow::{Activity, CustomActivity};
-use passquorum_domain::ports::Answered;
+use passquorum_domain::ports::ScriptOutput;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::translations::Translations;
 
@@ -39,7 +39,7 @@ fn value_of(html: &str, called: &str) -> String {
 #[tokio::test]
 async fn a_step_is_read_in_the_language_of_the_page_and_scripts_are_told_the_same_in_each() {
     let world = world(vec![in_german()]);
-    world.extensions.answer(|_| Ok(Answered::default()));
+    world.extensions.answer(|_| Ok(ScriptOutput::default()));
     for node in [world.node("n1"), world.perimeter(Wire::to(&world))] {
         let (mut browser, english) = at_the_form(&world).await;
         assert_eq!(
@@ -71,7 +71,7 @@ async fn a_step_is_read_in_the_language_of_the_page_and_scripts_are_told_the_sam
 #[tokio::test]
 async fn an_administrator_translates_a_step_in_the_designer_and_sees_it_so() {
     let world = world(vec![badge()]);
-    world.extensions.answer(|_| Ok(Answered::default()));
+    world.extensions.answer(|_| Ok(ScriptOutput::default()));
     let mut browser = administrator(&world).await;
     let path = format!("/admin/policies/{POLICY}/workflows/{FORGOT}");
     let mut fields = fields_of(&browser.get(&path).await);

@@ -12,10 +12,10 @@ use crate::staff::{administrator, fields_of, send, set};
 use passquorum_domain::config::schedule::{Schedule, TaskKind};
 use passquorum_domain::config::{ConfigChange, DomainConnection, GeneralSettings};
 use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
-use passquorum_domain::mail::{MailResult, Notices, QueuedMail};
+use passquorum_domain::email::{EmailResult, NoticeRecipients, QueuedEmail};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
-use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, RequirementsDigest};
+use passquorum_domain::policy::profile::{AttributeVersion, DirectoryProfile, RequirementsDigest};
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::policy::workflow::{
@@ -27,9 +27,9 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{DailyTask, TaskAdvance, TaskRun};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
-use passquorum_sites::{DailyTasks, Registered, seal_profile};
+use passquorum_sites::{DailyTasks, RegisteredProfile, seal_profile};
 use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::sync::watch;
@@ -40,7 +40,7 @@ const REGISTRATION: DailyTask = DailyTask::Registration(CONNECTION);
 /// A realm with these rules in its one policy, and with mail.
 fn world(enforcement: EnforcementRules) -> World {
     let world = World::new();
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     enforce(&world, enforcement);
     world
 }
@@ -59,7 +59,7 @@ fn inviting(days: &[u16]) -> EnforcementRules {
 pub(crate) fn hire(world: &World, names: impl IntoIterator<Item = String>) {
     for name in names {
         let mut user = world.directory.user("bob");
-        let hash = world.vault.keyed_hash(Purpose::Source, name.as_bytes()).unwrap();
+        let hash = world.vault.keyed_hash(KeyPurpose::Source, name.as_bytes()).unwrap();
         user.record.user.guid = ObjectGuid(*hash.0.first_chunk().unwrap());
         user.record.mail = Some(format!("{name}@corp.example"));
         user.record.account = name;
@@ -104,7 +104,7 @@ pub(crate) fn send_all(world: &World) -> usize {
     let waiting: Vec<_> =
         state.outbox().filter(|mail| mail.content().is_some()).map(|mail| mail.id).collect();
     for id in &waiting {
-        world.consensus.apply(Action::CloseMail { id: *id, result: MailResult::Sent }).unwrap();
+        world.consensus.apply(Action::CloseMail { id: *id, result: EmailResult::Sent }).unwrap();
     }
     waiting.len()
 }
@@ -118,17 +118,17 @@ async fn whoever_leads_goes_on_where_a_leader_died_and_everybody_is_invited_once
     assert_eq!(mails(&world).len(), 0, "it waits for its time of the day");
     world.clock.forward(DAY);
     first.look().await;
-    assert_eq!(mails(&world).len(), TaskAdvance::MAX_MAILS);
+    assert_eq!(mails(&world).len(), TaskAdvance::MAX_EMAILS);
     // The leader's next step is committed, but the leader dies before it gets the answer.
     world.consensus.set_quorum(Quorum::Silent);
     first.look().await;
     world.consensus.set_quorum(Quorum::Whole);
-    assert_eq!(mails(&world).len(), 2 * TaskAdvance::MAX_MAILS);
+    assert_eq!(mails(&world).len(), 2 * TaskAdvance::MAX_EMAILS);
     let (second, _leads) = leader(&world, 2);
     first.look().await;
     assert_eq!(
         mails(&world).len(),
-        2 * TaskAdvance::MAX_MAILS,
+        2 * TaskAdvance::MAX_EMAILS,
         "who led before does nothing in another's term"
     );
     finish(&world, &second).await;
@@ -186,8 +186,11 @@ async fn a_task_that_takes_longer_than_a_day_leaves_room_in_the_outbox_and_the_n
         tasks.look().await;
     }
     let waiting = world.consensus.state().outbox_count().waiting;
-    assert!((TaskAdvance::ROOM - TaskAdvance::MAX_MAILS..=TaskAdvance::ROOM).contains(&waiting), "{waiting}");
-    assert!(waiting < QueuedMail::MOST_WAITING / 2 && run(&world).ended_at.is_none());
+    assert!(
+        (TaskAdvance::OUTBOX_QUOTA - TaskAdvance::MAX_EMAILS..=TaskAdvance::OUTBOX_QUOTA).contains(&waiting),
+        "{waiting}"
+    );
+    assert!(waiting < QueuedEmail::MAX_WAITING / 2 && run(&world).ended_at.is_none());
     let begun = run(&world).plan;
     world.clock.forward(Span(2 * DAY.0));
     hire(&world, ["late".to_owned()]);
@@ -219,7 +222,7 @@ async fn whoever_has_registered_is_left_out_or_wants_to_hear_nothing_is_not_writ
     send_all(&world);
     // A user's opt-out applies only if the policy lets users choose.
     let deaf = world.directory.user("deaf").record.user.guid;
-    let subject = world.vault.keyed_hash(Purpose::Subject, &deaf.0).unwrap();
+    let subject = world.vault.keyed_hash(KeyPurpose::Subject, &deaf.0).unwrap();
     let events = [NotificationEvent::Reminders].into();
     world.consensus.apply(Action::TurnOffNotifications { subject, events }).unwrap();
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
@@ -258,10 +261,11 @@ async fn other_requirements_call_those_back_who_had_registered() {
 async fn whoever_has_a_private_address_alone_is_invited_to_register() {
     let world = world(inviting(&[]));
     let guid = world.directory.user("alice").record.user.guid;
-    let held = HeldProfile::in_one(None, AttributeVersion { attribute: "comment".into(), version: Some(0) });
+    let held =
+        DirectoryProfile::in_one(None, AttributeVersion { attribute: "comment".into(), version: Some(0) });
     let private_address = Some("ann@home.example".parse().unwrap());
     let profile = QaProfile { private_address, ..QaProfile::default() };
-    let registered = Registered { profile, made_under: RequirementsDigest::NONE };
+    let registered = RegisteredProfile { profile, made_under: RequirementsDigest::NONE };
     let value = seal_profile(&*world.vault, guid, registered, &held).unwrap();
     world.directory.edit("alice", |user| user.profile = Some(value));
     let (tasks, _leads) = leader(&world, 1);
@@ -447,7 +451,7 @@ async fn who_has_left_loses_the_profile_and_who_is_spared_or_works_here_keeps_it
         "another realm's profile, somebody whom a policy serves, and a group that is gone"
     );
     let alice = world.directory.user("alice").record.user.guid;
-    let subject = world.vault.keyed_hash(Purpose::Subject, &alice.0).unwrap();
+    let subject = world.vault.keyed_hash(KeyPurpose::Subject, &alice.0).unwrap();
     let taken = AuditEvent::ProfilesTaken { task: ProfileTask::Unregister, people: vec![subject] };
     let state = world.consensus.state();
     let of_alice: Vec<_> = state.audit_of(subject).map(|record| (&record.actor, &record.event)).collect();

@@ -7,9 +7,9 @@ use crate::reports::{busy_day, configure, reset_at};
 use crate::roles::{realm, signed_in};
 use crate::staff::administrator;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::ports::Clock;
-use passquorum_domain::ports::history::Entry;
+use passquorum_domain::ports::history::HistoryEntry;
 use passquorum_domain::types::time::Span;
 use std::sync::atomic::Ordering;
 
@@ -45,8 +45,8 @@ async fn advice_goes_away_when_it_is_followed_and_a_failing_history_costs_only_i
     let world = World::raised();
     let page = first_page(&world).await;
     assert!(page.contains("No backup was taken") && page.contains("Add a mail server"), "{page}");
-    with_mail(&world, Notices::default());
-    let backup = Entry { event: "realm.backup".to_owned(), ..reset_at(&world, world.clock.now(), "") };
+    with_mail(&world, NoticeRecipients::default());
+    let backup = HistoryEntry { event: "realm.backup".to_owned(), ..reset_at(&world, world.clock.now(), "") };
     world.history.older.lock().unwrap().push(backup);
     let page = first_page(&world).await;
     assert!(!page.contains("No backup was taken") && page.contains("Add a second mail server"), "{page}");

@@ -14,12 +14,12 @@ use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig,
 };
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName, ObjectGuid};
-use passquorum_domain::mail::Notices;
-use passquorum_domain::policy::helpdesk::{HelpdeskPolicy, MustChange};
+use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::policy::helpdesk::{HelpdeskPolicy, MustChangeMode};
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use passquorum_domain::ports::Vault;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use std::time::Duration;
 
 const OLD: &str = "Alice-0ld-Secret";
@@ -49,7 +49,7 @@ pub(crate) async fn world() -> World {
         base: DistinguishedName::parse("dc=other").unwrap(),
         authorities: include_str!("authorities/other.pem").into(),
         bind_name: "uid=svc,dc=other".into(),
-        bind_password: world.vault.seal(Purpose::ServiceAccount, SECOND.0.as_bytes(), b"secret").unwrap(),
+        bind_password: world.vault.seal(KeyPurpose::ServiceAccount, SECOND.0.as_bytes(), b"secret").unwrap(),
         push_sites: Vec::new(),
         kind: DirectoryKind::Openldap,
         passwords_only: true,
@@ -70,7 +70,8 @@ pub(crate) async fn world() -> World {
             ..config.connections[0].clone()
         });
         config.policies[0].connected_systems = vec![system.name.clone()];
-        config.policies[0].helpdesk = HelpdeskPolicy { must_change: MustChange::OperatorChooses, ..all() };
+        config.policies[0].helpdesk =
+            HelpdeskPolicy { must_change: MustChangeMode::OperatorChooses, ..all() };
         config.general.passwords.connected_systems = vec![system];
     });
     world.second.add(account(&world, 50));
@@ -316,7 +317,7 @@ async fn a_generated_password_of_the_helpdesk_meets_the_rules_of_the_systems_and
 async fn an_email_names_a_system_that_failed_and_none_that_took_the_password() {
     for (controller, emails) in [(Controller::Down, 1), (Controller::Up, 0)] {
         let world = world().await;
-        with_mail(&world, Notices { user: true, administrators: false });
+        with_mail(&world, NoticeRecipients { user: true, administrators: false });
         world.second.set_controller(controller);
         reset(&world).await;
         // The paused clock advances only when the task that queues the email has ended.
@@ -333,7 +334,7 @@ async fn the_owner_of_a_served_account_gets_an_email_at_another_address() {
         [(true, "owner@other.example", 1), (true, "Alice@corp.example", 0), (false, "owner@other.example", 0)]
     {
         let world = world().await;
-        with_mail(&world, Notices { user: false, administrators: false });
+        with_mail(&world, NoticeRecipients { user: false, administrators: false });
         world.directory.edit("alice", |user| user.record.mail = Some("alice@corp.example".into()));
         world.second.edit("alice", |user| user.record.mail = Some(address.into()));
         if is_served {

@@ -6,7 +6,7 @@
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_sites_engine::activity;
-use passquorum_sites_engine::configuration::settings::{ALL, Entry, Setting, times_in};
+use passquorum_sites_engine::configuration::settings::{ALL_SECTIONS, Setting, SettingInput, times_in};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -31,7 +31,7 @@ fn hold(path: &str, wanted: &str) {
 
 /// The types of the API's document with their settings, those of activities too.
 fn types(document: &str) -> Vec<(String, Vec<Setting>)> {
-    let configured = ALL.iter().map(|one| (one.schema.to_owned(), one.settings.concat()));
+    let configured = ALL_SECTIONS.iter().map(|one| (one.schema.to_owned(), one.settings.concat()));
     let kinds = activity::kinds();
     let of_activity = kinds.iter().filter(|one| !activity::settings(one).is_empty()).map(|one| {
         let written = serde_json::to_value(one).unwrap();
@@ -73,18 +73,18 @@ fn with_words(line: &str, setting: &Setting) -> String {
 }
 
 /// The schema of a new setting. Bounds that are added to its line by hand stay.
-fn schema_of(entry: Entry) -> Option<&'static str> {
+fn schema_of(entry: SettingInput) -> Option<&'static str> {
     Some(match entry {
-        Entry::Line | Entry::Block | Entry::Paragraphs => "type: string",
-        Entry::LineOrNone => "type: [string, 'null']",
-        Entry::Lines => "type: array, items: {type: string}",
-        Entry::Number => "type: integer",
-        Entry::NumberOrNone => "type: [integer, 'null']",
-        Entry::Seconds => "$ref: '#/components/schemas/Span'",
-        Entry::Check => "type: boolean",
-        Entry::Choice(_) => "enum: []",
-        Entry::Several(_) => "type: array, items: {enum: []}",
-        Entry::Own => return None,
+        SettingInput::Line | SettingInput::Block | SettingInput::Paragraphs => "type: string",
+        SettingInput::OptionalLine => "type: [string, 'null']",
+        SettingInput::Lines => "type: array, items: {type: string}",
+        SettingInput::Number => "type: integer",
+        SettingInput::OptionalNumber => "type: [integer, 'null']",
+        SettingInput::Seconds => "$ref: '#/components/schemas/Span'",
+        SettingInput::Checkbox => "type: boolean",
+        SettingInput::Choice(_) => "enum: []",
+        SettingInput::MultiChoice(_) => "type: array, items: {enum: []}",
+        SettingInput::Custom => return None,
     })
 }
 
@@ -120,8 +120,8 @@ fn with_every_setting(mut document: String) -> String {
 }
 
 /// The line with the values of a choice, if it lists them itself and they differ.
-fn with_values(line: &str, entry: Entry) -> String {
-    let (Entry::Choice(named) | Entry::Several(named), Some((before, rest))) =
+fn with_values(line: &str, entry: SettingInput) -> String {
+    let (SettingInput::Choice(named) | SettingInput::MultiChoice(named), Some((before, rest))) =
         (entry, line.split_once("enum: ["))
     else {
         return line.to_owned();
@@ -146,9 +146,12 @@ fn a_setting_without_a_line_in_the_document_gets_one_from_its_description() {
 
 #[test]
 fn a_tree_finds_every_length_of_time_by_the_place_of_its_type() {
-    for described in ALL {
-        let times =
-            described.settings.concat().into_iter().filter(|setting| matches!(setting.entry, Entry::Seconds));
+    for described in ALL_SECTIONS {
+        let times = described
+            .settings
+            .concat()
+            .into_iter()
+            .filter(|setting| matches!(setting.entry, SettingInput::Seconds));
         let found = times_in(described.place.split(',').next().unwrap());
         for time in times {
             assert!(
@@ -182,7 +185,9 @@ fn every_value_that_the_api_takes_has_a_name_on_the_admin_site() {
     let document = std::fs::read_to_string(project("sites/src/api/openapi.yaml")).unwrap();
     for (schema, settings) in types(&document) {
         for setting in settings {
-            let (Entry::Choice(named) | Entry::Several(named)) = setting.entry else { continue };
+            let (SettingInput::Choice(named) | SettingInput::MultiChoice(named)) = setting.entry else {
+                continue;
+            };
             let line = property(&document, &schema, setting.field);
             let others = referred(line).map(|name| {
                 let start = format!("    {name}: ");
@@ -220,7 +225,7 @@ fn cell(text: &str) -> String {
 
 fn row(page: &mut String, setting: &Setting) {
     let values = match setting.entry {
-        Entry::Choice(named) | Entry::Several(named) => named,
+        SettingInput::Choice(named) | SettingInput::MultiChoice(named) => named,
         _ => &[],
     };
     let values: Vec<_> = values.iter().map(|named| format!("`{}`: {}", named.value, named.label)).collect();
@@ -242,7 +247,7 @@ fn the_manual_has_the_words_of_the_admin_site() {
         *Find a setting* on the\nAdmin site searches the same words. [Configuration](configuration.md) says how to change \
         settings from files.\n"
         .to_owned();
-    for one in ALL {
+    for one in ALL_SECTIONS {
         write!(page, "\n## {}\n\n`{}`\n\n", one.title, one.place).unwrap();
         table(&mut page, one.settings.concat().iter());
     }

@@ -9,8 +9,8 @@ use crate::staff::{administrator, fields_of, location, save, send, set};
 use http::StatusCode;
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::policy::workflow::{
-    AcceptAgreement, Activity, AskedQuestions, QuestionAuthentication, ResetPassword, TooFew, Workflow,
-    WorkflowKind,
+    AcceptAgreement, Activity, QuestionAuthentication, QuestionSelection, ResetPassword, TooFewQuestions,
+    Workflow, WorkflowKind,
 };
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::ids::WorkflowId;
@@ -93,8 +93,8 @@ async fn a_workflow_is_composed_by_buttons_and_nothing_is_kept_before_it_is_save
     let made = kept(&world).pop().unwrap();
     assert_eq!((made.kind, made.name.as_str(), made.enabled), (WorkflowKind::Custom, "Careful reset", true));
     let asks = QuestionAuthentication {
-        too_few: TooFew::Refuse,
-        ..QuestionAuthentication::asking(AskedQuestions::Random(2))
+        too_few: TooFewQuestions::Refuse,
+        ..QuestionAuthentication::asking(QuestionSelection::Random(2))
     };
     let expected = [
         Activity::AcceptAgreement(AcceptAgreement::new("Be good.\n\nReally.")),

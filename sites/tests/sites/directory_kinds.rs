@@ -54,7 +54,7 @@ async fn a_connection_for_passwords_only_finds_no_user() {
             DomainConnection { id: CONNECTION, endpoint: DirectoryEndpoint::Ldaps(ldaps), ..saved.clone() };
         let config = RealmConfig { connections: vec![only], ..config() };
         let found = users::find(&world.ports(), &config, &LoginName::parse(name).unwrap()).await.unwrap();
-        assert_eq!(matches!(found, UserMatch::Nobody), passwords_only, "{name}");
+        assert_eq!(matches!(found, UserMatch::NotFound), passwords_only, "{name}");
     }
 }
 

@@ -15,7 +15,7 @@ use passquorum_domain::ports::Vault;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::ids::CredentialId;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use serde_json::json;
 use std::sync::Arc;
@@ -37,7 +37,7 @@ fn factors(world: &World) -> FactorSettings {
 fn clear_secrets(world: &World) -> Vec<String> {
     let factors = factors(world);
     let opened =
-        factors.secrets().map(|one| world.vault.open(Purpose::ServiceSecret, &one.context, one.sealed));
+        factors.secrets().map(|one| world.vault.open(KeyPurpose::ServiceSecret, &one.context, one.sealed));
     opened.map(|clear| String::from_utf8(clear.unwrap().to_vec()).unwrap()).collect()
 }
 
@@ -181,7 +181,7 @@ async fn an_administrator_is_warned_before_they_lock_themselves_out() {
     let credential = Credential {
         id: CredentialId(Uuid::from_u128(1)),
         kind: CredentialKind::Passkey,
-        content: world.vault.seal(Purpose::Credential, &[], b"{}").unwrap(),
+        content: world.vault.seal(KeyPurpose::Credential, &[], b"{}").unwrap(),
         added: Timestamp(0),
         last_used: None,
         counter: 0,

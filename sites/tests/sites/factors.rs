@@ -14,7 +14,7 @@ use passquorum_domain::policy::workflow::*;
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::time::Span;
-use passquorum_factors::passkey::Authenticator;
+use passquorum_factors::passkey::SoftwareAuthenticator;
 use passquorum_factors::totp;
 
 pub(crate) const SITE: &str = "https://pw.example.com";
@@ -33,8 +33,13 @@ pub(crate) fn registering() -> World {
     let mut policy = config.policies.first().unwrap().clone();
     general.factors.sites = vec![SITE.parse().unwrap()];
     world.consensus.configure(ConfigChange::SetGeneral(general));
-    let offered =
-        [Registrable::Passkey, Registrable::App, Registrable::RecoveryCodes, Registrable::Questions].into();
+    let offered = [
+        RegistrableMethod::Passkey,
+        RegistrableMethod::App,
+        RegistrableMethod::RecoveryCodes,
+        RegistrableMethod::Questions,
+    ]
+    .into();
     let register = policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::Register);
     register.unwrap().activities = vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
@@ -85,13 +90,13 @@ pub(crate) fn options(page: &Page) -> String {
 }
 
 /// What an app shows whose clock is ahead by this many time steps.
-pub(crate) fn code(world: &World, key: &totp::Key, ahead: i64) -> String {
+pub(crate) fn code(world: &World, key: &totp::TotpKey, ahead: i64) -> String {
     key.code(totp::step_at(world.clock.now()).checked_add_signed(ahead).unwrap()).to_string()
 }
 
 /// Registers an app from the overview, and waits for its next code.
-pub(crate) async fn add_app(world: &World, browser: &mut Browser, ahead: i64) -> totp::Key {
-    let key = totp::Key::parse(shown(&press(browser, "add-app").await)).unwrap();
+pub(crate) async fn add_app(world: &World, browser: &mut Browser, ahead: i64) -> totp::TotpKey {
+    let key = totp::TotpKey::parse(shown(&press(browser, "add-app").await)).unwrap();
     let page = browser.post(STEP, &[("code", &code(world, &key, ahead)), ("name", "Work <phone>")]).await;
     assert_eq!(page.heading(), OVERVIEW, "{}", page.html);
     world.clock.forward(Span::seconds(30));
@@ -104,8 +109,8 @@ pub(crate) async fn add_codes(browser: &mut Browser) -> Vec<String> {
     codes
 }
 
-pub(crate) async fn add_passkey(browser: &mut Browser, seed: u8) -> Authenticator {
-    let device = Authenticator { seed: [seed; 32], origin: SITE.to_owned(), counter: 0 };
+pub(crate) async fn add_passkey(browser: &mut Browser, seed: u8) -> SoftwareAuthenticator {
+    let device = SoftwareAuthenticator { seed: [seed; 32], origin: SITE.to_owned(), counter: 0 };
     let response = device.create(&options(&press(browser, "add-passkey").await)).unwrap();
     let page = browser.post(STEP, &[("passkey", &response), ("name", "Key ring")]).await;
     assert_eq!(page.heading(), OVERVIEW, "{}", page.html);
@@ -117,7 +122,7 @@ async fn lets_in(world: &World, code: &str) -> bool {
     forgot(world, "alice").await.0.post(STEP, &[("code", code)]).await.heading() == PASSED
 }
 
-async fn signs_in(world: &World, name: &str, device: &Authenticator) -> bool {
+async fn signs_in(world: &World, name: &str, device: &SoftwareAuthenticator) -> bool {
     let (mut browser, page) = forgot(world, name).await;
     browser.post(STEP, &[("passkey", &device.get(&options(&page)).unwrap())]).await.heading() == PASSED
 }
@@ -237,10 +242,14 @@ async fn a_passkey_proves_its_user_in_the_run_that_asked_and_at_the_realms_sites
     assert!(page.html.contains("was not accepted") && page.html.contains("4 attempts left"), "{}", page.html);
     assert!(signs_in(&world, "alice", &second).await);
     assert!(!signs_in(&world, "bob", &second).await);
-    let phished = Authenticator { origin: "https://pw.example.com.evil.test".to_owned(), ..second.clone() };
+    let phished =
+        SoftwareAuthenticator { origin: "https://pw.example.com.evil.test".to_owned(), ..second.clone() };
     assert!(!signs_in(&world, "alice", &phished).await);
-    assert!(signs_in(&world, "alice", &Authenticator { counter: 7, ..second.clone() }).await);
-    assert!(!signs_in(&world, "alice", &Authenticator { counter: 7, ..second }).await, "a copy of the key");
+    assert!(signs_in(&world, "alice", &SoftwareAuthenticator { counter: 7, ..second.clone() }).await);
+    assert!(
+        !signs_in(&world, "alice", &SoftwareAuthenticator { counter: 7, ..second }).await,
+        "a copy of the key"
+    );
 }
 
 #[tokio::test]

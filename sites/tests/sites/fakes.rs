@@ -45,7 +45,7 @@ use host::{NoVault, RealEntropy};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::policy::qa::HashCost;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command, CreateRealm, NewNode};
 use passquorum_domain::state::instance::KeyWrap;
@@ -54,7 +54,7 @@ use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, NodeId, PolicyId, RealmId, RequestId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites::{Hashing, ManualPage, Ports, SiteSettings, Sites};
+use passquorum_sites::{HashingMode, ManualPage, Ports, SiteSettings, Sites};
 use passquorum_sites_engine::self_service::SelfService;
 use realm::user;
 use std::sync::atomic::AtomicU64;
@@ -89,7 +89,7 @@ impl World {
 
     pub(crate) fn with(config: RealmConfig) -> Self {
         let at = Timestamp(1_790_000_000_000);
-        let mut state = State::default();
+        let mut state = RealmState::default();
         let create = CreateRealm {
             realm: RealmId(Uuid::from_u128(1)),
             authority: String::new(),
@@ -218,8 +218,8 @@ fn settings(name: &str, requests_per_source: usize) -> SiteSettings {
     let mut settings = SiteSettings::new(name);
     settings.requests_per_source = requests_per_source;
     settings.answer_grid = Duration::ZERO;
-    settings.answer_cost = HashCost::LEAST;
-    settings.hashing = Hashing::InPlace;
+    settings.answer_cost = HashCost::MIN;
+    settings.hashing = HashingMode::Inline;
     settings.manual = &[
         ManualPage {
             name: "admin-site",

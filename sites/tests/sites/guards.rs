@@ -58,7 +58,7 @@ fn by_password() -> Activity {
 }
 
 fn by_questions() -> Activity {
-    Activity::AuthenticateWithQuestions(QuestionAuthentication::asking(AskedQuestions::All))
+    Activity::AuthenticateWithQuestions(QuestionAuthentication::asking(QuestionSelection::All))
 }
 
 fn methods() -> Activity {

@@ -10,7 +10,7 @@ use http::{Method, StatusCode};
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::Action;
-use passquorum_sites::Access;
+use passquorum_sites::RouteAccess;
 use passquorum_sites::helpdesk::ROUTES;
 
 pub(crate) async fn operator(world: &World) -> Browser {
@@ -40,11 +40,13 @@ async fn only_the_sign_in_answers_who_is_not_signed_in_and_no_form_is_taken_with
         let mut stranger = Browser::new(world.node("n1"));
         stranger.get("/helpdesk/sign-in").await;
         match (route.access, route.method == Method::GET) {
-            (Access::Open, _) => assert!(route.path.starts_with("/helpdesk/sign-in"), "{}", route.path),
-            (Access::SignedIn, true) => {
+            (RouteAccess::Public, _) => {
+                assert!(route.path.starts_with("/helpdesk/sign-in"), "{}", route.path)
+            }
+            (RouteAccess::SignedIn, true) => {
                 assert_eq!(location(&look(&mut stranger, route.path).await), "/helpdesk/sign-in");
             }
-            (Access::SignedIn, false) => {
+            (RouteAccess::SignedIn, false) => {
                 let page = stranger.submit(route.path, &[("name", "alice")]).await;
                 assert_eq!(page.status, StatusCode::UNAUTHORIZED, "{}", route.path);
             }

@@ -16,9 +16,9 @@ use http::{Method, StatusCode};
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::helpdesk::{CallerVerification, HelpdeskPolicy, HelpdeskTask, MustChange};
+use passquorum_domain::policy::helpdesk::{CallerVerification, HelpdeskPolicy, HelpdeskTask, MustChangeMode};
 use passquorum_domain::policy::password_rules::{BreachedRule, PasswordRule};
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::scope::RoleScope;
@@ -27,7 +27,7 @@ use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::ticket::{TicketKind, TicketState};
 use passquorum_domain::types::ids::{PolicyId, WorkflowId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use passquorum_sites::helpdesk::ROUTES;
 use uuid::Uuid;
@@ -340,7 +340,7 @@ async fn a_password_is_typed_under_the_rules_or_made_and_shown_once() {
     assert_eq!(alice.password, "Correct-Horse-7");
     assert!(alice.record.status.must_change_password, "in any case");
 
-    let may_choose = HelpdeskPolicy { must_change: MustChange::OperatorChooses, ..all() };
+    let may_choose = HelpdeskPolicy { must_change: MustChangeMode::OperatorChooses, ..all() };
     configure(&world, may_choose);
     let page = act(&mut browser, "/helpdesk/reset", &named(&world, "alice", "4"), &[("how", "made")]).await;
     let shown = page.html.split_once("<code class=\"passcode\">").unwrap().1.split('<').next().unwrap();
@@ -447,7 +447,7 @@ async fn the_person_is_told_what_the_helpdesk_did_and_the_administrators_where_t
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     lock_out(&world, "alice").await;
     configure(&world, all());
-    with_mail(&world, Notices { user: true, administrators: true });
+    with_mail(&world, NoticeRecipients { user: true, administrators: true });
     let mut browser = hilda(&world).await;
     let more = [("how", "made"), ("length", "10"), ("hours", "1")];
     let forms = [

@@ -9,8 +9,8 @@ use crate::staff::{administrator, fields_of, send, set};
 use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, GeneralSettings, LogonIdentifier, LogonSettings,
 };
-use passquorum_domain::mail::Notices;
-use passquorum_domain::policy::workflow::{Activity, MailCodeAuthentication, UnlockAccount};
+use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::policy::workflow::{Activity, EmailCodeAuthentication, UnlockAccount};
 
 const PASSED: &str = "Choose a new password";
 
@@ -67,8 +67,8 @@ async fn a_number_does_not_show_in_the_address_that_a_code_would_go_to() {
         [("employeeID", "1208", None), ("mail", "zelda@sales.example", Some("z***@s***.example"))]
     {
         let world = World::raised();
-        with_mail(&world, Notices { user: false, administrators: false });
-        let code = MailCodeAuthentication::default();
+        with_mail(&world, NoticeRecipients { user: false, administrators: false });
+        let code = EmailCodeAuthentication::default();
         let unlock = Activity::UnlockAccount(UnlockAccount::default());
         world.set_steps(vec![Activity::AuthenticateWithMailCode(code), unlock]);
         ask_for(&world, by(attribute));

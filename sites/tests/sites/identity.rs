@@ -15,8 +15,8 @@ use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::id_owner::OwnerRecord;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash, NodeId};
-use passquorum_domain::types::sealed::Purpose;
-use passquorum_sites_engine::profiles::profile_store::{self, Stored};
+use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_sites_engine::profiles::profile_store::{self, StoredProfile};
 use passquorum_sites_engine::users::{self, UserMatch, identity};
 use serde_json::json;
 use uuid::Uuid;
@@ -52,7 +52,7 @@ fn connect_kind(world: &World, id: ConnectionId, alias: &str, base: &str, kind: 
         "base": base,
         "authorities": include_str!("authorities/other.pem"),
         "bind_name": format!("cn=svc,{base}"),
-        "bind_password": world.vault.seal(Purpose::ServiceAccount, id.0.as_bytes(), b"secret").unwrap(),
+        "bind_password": world.vault.seal(KeyPurpose::ServiceAccount, id.0.as_bytes(), b"secret").unwrap(),
     });
     let endpoint = DirectoryEndpoint::Ldaps(serde_json::from_value(ldaps).unwrap());
     configure(world, |config| {
@@ -70,7 +70,7 @@ fn realm(level: u32) -> World {
     raise(&world, level);
     connect(&world, SECOND, "OTHER", "DC=other");
     configure(&world, |config| {
-        let offered = [Registrable::RecoveryCodes, Registrable::App].into();
+        let offered = [RegistrableMethod::RecoveryCodes, RegistrableMethod::App].into();
         let mut workflows = config.policies[0].workflows.iter_mut();
         workflows.find(|workflow| workflow.kind == WorkflowKind::Register).unwrap().activities = vec![
             Activity::AuthenticateWithPassword(PasswordAuthentication {}),
@@ -134,7 +134,7 @@ async fn twins_of_one_name_are_not_merged() {
     let ports = world.ports();
     let config = ports.local_config().unwrap();
     let found = users::find(&ports, &config, &LoginName::parse("alice").unwrap()).await.unwrap();
-    assert!(matches!(found, UserMatch::Several));
+    assert!(matches!(found, UserMatch::Ambiguous));
 }
 
 #[tokio::test]
@@ -249,8 +249,14 @@ async fn a_profile_copied_to_a_twin_is_not_used() {
     }
     let twin = add_account(&world, "twin", ALICE_ID);
     let ports = world.ports();
-    assert!(matches!(profile_store::read(&ports, &*world.second, &twin).await, Ok(Stored::Rewritten(_))));
-    assert!(matches!(profile_store::read(&ports, &*world.second, &dora).await, Ok(Stored::Profile(_))));
+    assert!(matches!(
+        profile_store::read(&ports, &*world.second, &twin).await,
+        Ok(StoredProfile::Rewritten(_))
+    ));
+    assert!(matches!(
+        profile_store::read(&ports, &*world.second, &dora).await,
+        Ok(StoredProfile::Profile(_))
+    ));
 }
 
 const OUTER: &str = "dc=example,dc=org";

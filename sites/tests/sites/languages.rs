@@ -10,7 +10,7 @@ use crate::staff::sign_in;
 use axum::body::Body;
 use http::{StatusCode, header};
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_sites::Locales;
 
 const HOME: &str = "/self-service/";
@@ -124,7 +124,7 @@ async fn each_page_leads_to_itself_in_the_other_languages_and_keeps_what_it_was_
 #[tokio::test]
 async fn messages_failures_and_mail_are_in_the_language_of_the_page() {
     let world = World::new();
-    with_mail(&world, Notices { user: true, administrators: false });
+    with_mail(&world, NoticeRecipients { user: true, administrators: false });
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     for node in [world.node("n1"), world.perimeter(Wire::to(&world))] {
         let mut browser = Browser::new(node);
@@ -174,7 +174,7 @@ async fn operators_read_the_helpdesk_in_their_language_and_administrators_read_e
 async fn a_user_resets_their_password_and_gets_the_email_in_each_language() {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    with_mail(&world, Notices { user: true, administrators: false });
+    with_mail(&world, NoticeRecipients { user: true, administrators: false });
     let mut general = world.consensus.state().config().unwrap().general.clone();
     let locales = Locales::built_in();
     general.languages.offered = locales.known();

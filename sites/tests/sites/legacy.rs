@@ -7,7 +7,7 @@ use crate::staff::{administrator, fields_of, location, send, set};
 use http::StatusCode;
 use passquorum_domain::config::MirrorSettings;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::{Consensus as _, Fence, Held};
+use passquorum_domain::ports::{Consensus as _, ContainerContent, Fence};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::blob::Blob;
 
@@ -59,7 +59,7 @@ async fn a_stranger_is_removed_by_who_is_sure_and_the_container_made_anew() {
     *legacy.is_mirrored.lock().unwrap() = true;
     world.consensus.mirror(true);
     *legacy.held.lock().unwrap() =
-        Some(Held { fence: Fence { term: 3, index: 7 }, document: Blob::from(&b"x"[..]) });
+        Some(ContainerContent { fence: Fence { term: 3, index: 7 }, document: Blob::from(&b"x"[..]) });
     let mut browser = administrator(&world).await;
     let page = browser.get("/admin/directory").await;
     assert!(page.html.contains("https://old.example/&#60;b&#62;"), "{}", page.html);

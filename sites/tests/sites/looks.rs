@@ -7,12 +7,12 @@ use crate::fakes::World;
 use crate::perimeter::Wire;
 use crate::staff::{administrator, fields_of, location, look, send, set, upload};
 use http::{StatusCode, header};
-use passquorum_domain::config::{ConfigChange, GeneralSettings, Logo, Looks};
+use passquorum_domain::config::{Branding, ConfigChange, GeneralSettings, Logo};
 
 const SVG: &str = "<svg xmlns=\"http://www.w3.org/2000/svg\"><path d=\"M0 0h9v9z\"/></svg>";
 const PATH: &str = "/admin/looks";
 
-fn present(world: &World) -> Looks {
+fn present(world: &World) -> Branding {
     world.consensus.state().config().unwrap().general.looks.clone()
 }
 
@@ -40,7 +40,7 @@ async fn a_logo_is_chosen_looked_at_saved_and_taken_away_again() {
     let hash = Logo::from(SVG.as_bytes().to_vec()).hash().to_owned();
     let size = format!("a picture of {} bytes ({:.8})", SVG.len(), hash);
     assert!(shown.html.contains(&size), "{}", shown.html);
-    assert_eq!(present(&world), Looks::default(), "it is looked at first");
+    assert_eq!(present(&world), Branding::default(), "it is looked at first");
     assert_eq!(location(&confirm(&mut browser, &shown).await), "/admin/looks?saved=1");
 
     let page = browser.get(PATH).await;
@@ -87,7 +87,7 @@ async fn what_cannot_be_read_or_would_run_is_refused_and_the_rest_is_kept() {
     let page = choose(&mut browser, &fields, ("huge.png", &vec![0; 1_100_000])).await;
     assert_eq!(page.status, StatusCode::PAYLOAD_TOO_LARGE);
     assert!(page.html.contains("A logo may have at most 200 KiB"), "{}", page.html);
-    assert_eq!(present(&world), Looks::default());
+    assert_eq!(present(&world), Branding::default());
 }
 
 #[tokio::test]
@@ -103,7 +103,7 @@ async fn no_file_is_taken_without_the_token_of_its_browser() {
 #[tokio::test]
 async fn every_page_of_every_node_wears_them() {
     let world = World::raised();
-    let looks = Looks {
+    let looks = Branding {
         product: "Key <Desk>".into(),
         logo: Some(Logo::from(SVG.as_bytes().to_vec())),
         dark_logo: None,

@@ -6,13 +6,13 @@ use crate::browser::{ANSWERS, Browser, Page, STEP, register, start, without_task
 use crate::fakes::World;
 use crate::notify::{letters, with_mail};
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::workflow::*;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::time::Span;
 
-const CODE: MailCodeAuthentication =
-    MailCodeAuthentication { digits: 6, life: Span::minutes(10), to: CodeAddress::Directory };
+const CODE: EmailCodeAuthentication =
+    EmailCodeAuthentication { digits: 6, life: Span::minutes(10), to: CodeAddress::Directory };
 const SEND: [(&str, &str); 1] = [("send", "on")];
 const PASSED: &str = "Choose a new password";
 
@@ -23,7 +23,7 @@ fn reset() -> Activity {
 /// A realm with mail but without notifications.
 fn world(proof: Activity) -> World {
     let world = World::raised();
-    with_mail(&world, Notices { user: false, administrators: false });
+    with_mail(&world, NoticeRecipients { user: false, administrators: false });
     world.set_steps(vec![proof, reset()]);
     world
 }
@@ -33,7 +33,7 @@ fn by_mail() -> World {
 }
 
 fn methods() -> World {
-    let questions = QuestionAuthentication::asking(AskedQuestions::All);
+    let questions = QuestionAuthentication::asking(QuestionSelection::All);
     let offered = vec![
         AuthenticationMethod::MailCode(CODE),
         AuthenticationMethod::Questions(questions),
@@ -192,15 +192,15 @@ async fn everybody_is_shown_an_address_and_the_same_pages() {
 
 #[tokio::test]
 async fn a_full_outbox_tells_nobody_who_has_an_address() {
-    use passquorum_domain::mail::QueuedMail;
+    use passquorum_domain::email::QueuedEmail;
     use passquorum_domain::ports::{Clock, Vault};
     use passquorum_domain::state::command::Action;
-    use passquorum_domain::types::ids::MailId;
-    use passquorum_domain::types::sealed::Purpose;
+    use passquorum_domain::types::ids::EmailId;
+    use passquorum_domain::types::sealed::KeyPurpose;
     let world = by_mail();
-    for number in 0..QueuedMail::MOST_WAITING as u128 {
-        let id = MailId(uuid::Uuid::from_u128(number));
-        let content = world.vault.seal(Purpose::Mail, id.0.as_bytes(), b"{}").unwrap();
+    for number in 0..QueuedEmail::MAX_WAITING as u128 {
+        let id = EmailId(uuid::Uuid::from_u128(number));
+        let content = world.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), b"{}").unwrap();
         let not_after = world.clock.now().plus(Span::hours(1));
         world.consensus.apply(Action::QueueMail { id, subject: None, content, not_after }).unwrap();
     }

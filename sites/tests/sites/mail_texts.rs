@@ -8,11 +8,11 @@ use crate::fakes::World;
 use crate::notify::with_mail;
 use crate::staff::{administrator, fields_of, location, save, send, set};
 use http::StatusCode;
-use passquorum_domain::mail::{MailText, Notices};
+use passquorum_domain::email::{EmailText, NoticeRecipients};
 
 const LIST: &str = "/admin/mail/texts";
 
-fn texts(world: &World) -> Vec<MailText> {
+fn texts(world: &World) -> Vec<EmailText> {
     world.consensus.state().config().unwrap().general.mail.as_ref().unwrap().texts.clone()
 }
 
@@ -27,7 +27,7 @@ async fn typed(browser: &mut Browser, path: &str, subject: &str, body: &str, pre
 #[tokio::test]
 async fn a_text_is_tried_saved_and_taken_away_again() {
     let world = World::new();
-    with_mail(&world, Notices { user: true, administrators: false });
+    with_mail(&world, NoticeRecipients { user: true, administrators: false });
     let mut browser = administrator(&world).await;
     let list = browser.get(LIST).await;
     assert!(list.html.contains(&format!("{LIST}/password-reset/de")), "{}", list.html);

@@ -21,13 +21,13 @@ use crate::staff::{administrator, fields_of, send, set};
 use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
-use passquorum_domain::policy::preset::Preset;
+use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::policy::scope::RoleScope;
-use passquorum_domain::policy::workflow::{Requirement, Workflow};
-use passquorum_domain::projections::mirror::Projection;
+use passquorum_domain::policy::workflow::{ProofRequirement, Workflow};
+use passquorum_domain::projections::mirror::MirrorDocument;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, NodeId, PolicyId, WorkflowId};
@@ -51,7 +51,7 @@ fn with_defaults() -> World {
     world
 }
 
-fn world(preset: Preset) -> World {
+fn world(preset: PolicyPreset) -> World {
     let world = with_defaults();
     edit_policy(&world, |policy| preset.apply(policy, true));
     world
@@ -80,8 +80,8 @@ async fn choose(browser: &mut Browser, new: &str) -> Page {
 
 #[tokio::test]
 async fn a_user_of_the_standard_preset_registers_and_resets_and_never_reads_of_questions() {
-    let world = world(Preset::Standard);
-    with_mail(&world, Notices::default());
+    let world = world(PolicyPreset::Standard);
+    with_mail(&world, NoticeRecipients::default());
     let (mut browser, registration) = overview(&world, "alice", "Alice-0ld-Secret").await;
     let too_early = browser.post(STEP, &[]).await;
     assert!(too_early.html.contains(ADD_MORE), "{}", too_early.html);
@@ -109,7 +109,7 @@ async fn a_user_of_the_standard_preset_registers_and_resets_and_never_reads_of_q
 
 #[tokio::test]
 async fn staff_register_until_they_have_a_passkey_or_two_methods() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     let (mut root, _) = overview(&world, "root", "Rita-0ld-Secret").await;
     let key = add_app(&world, &mut root, 0).await;
     assert!(root.post(STEP, &[]).await.html.contains(ADD_MORE));
@@ -124,7 +124,7 @@ async fn staff_register_until_they_have_a_passkey_or_two_methods() {
 
 #[tokio::test]
 async fn the_strict_preset_resets_nothing_that_it_cannot_report() {
-    let world = world(Preset::Strict);
+    let world = world(PolicyPreset::Strict);
     let device = add_passkey(&mut alice(&world).await, 1).await;
     let prove = async || {
         let (mut browser, choice) = forgot(&world, "alice").await;
@@ -143,7 +143,7 @@ async fn the_strict_preset_resets_nothing_that_it_cannot_report() {
     .await;
     let refused = act(&mut desk, "/helpdesk/reset", &named(&world, "alice", "2"), &[("how", "made")]).await;
     assert!(refused.html.contains("no email about the reset can be sent"), "{}", refused.html);
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     assert_eq!(prove().await.heading(), NEW_PASSWORD);
     world.directory.edit("alice", |user| user.record.mail = None);
     assert_eq!(prove().await.status, StatusCode::FORBIDDEN);
@@ -151,7 +151,7 @@ async fn the_strict_preset_resets_nothing_that_it_cannot_report() {
 
 #[tokio::test]
 async fn a_protected_account_is_served_only_if_its_group_is_named_and_by_no_later_policy() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     let weaker = ManagementPolicy {
         id: PolicyId(Uuid::from_u128(77)),
         name: "Rest".into(),
@@ -179,7 +179,7 @@ async fn a_protected_account_is_served_only_if_its_group_is_named_and_by_no_late
 
 #[tokio::test]
 async fn a_verified_caller_gets_a_passcode_for_an_hour_that_leads_to_a_method_and_a_password() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     let fields = |hours| [("length", "10"), ("hours", hours)];
     let mut desk = hilda(&world).await;
     let early = act(&mut desk, "/helpdesk/passcode", &named(&world, "alice", "1"), &fields("1")).await;
@@ -212,7 +212,7 @@ async fn a_verified_caller_gets_a_passcode_for_an_hour_that_leads_to_a_method_an
 
 #[tokio::test]
 async fn the_helpdesk_verifies_callers_by_the_listed_methods() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     add_app(&world, &mut alice(&world).await, 0).await;
     let offers_app =
         async || find(&mut hilda(&world).await, "alice").await.html.contains("name=\"method\" value=\"app\"");
@@ -225,7 +225,7 @@ async fn the_helpdesk_verifies_callers_by_the_listed_methods() {
 
 #[tokio::test]
 async fn after_a_recovery_code_the_user_can_remove_the_lost_device() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     let mut browser = alice(&world).await;
     let key = add_app(&world, &mut browser, 0).await;
     let codes = add_codes(&mut browser).await;
@@ -241,10 +241,13 @@ async fn after_a_recovery_code_the_user_can_remove_the_lost_device() {
 #[tokio::test]
 async fn the_classic_preset_asks_questions_and_says_that_they_are_weak() {
     let reminds = |world: &World| {
-        Projection::of(&world.consensus.state(), NodeId(1)).unwrap().policies[0].requirements.is_some()
+        MirrorDocument::of(&world.consensus.state(), NodeId(1)).unwrap().policies[0].requirements.is_some()
     };
-    assert_eq!([Preset::Classic, Preset::Standard].map(|preset| reminds(&world(preset))), [true, false]);
-    let world = world(Preset::Classic);
+    assert_eq!(
+        [PolicyPreset::Classic, PolicyPreset::Standard].map(|preset| reminds(&world(preset))),
+        [true, false]
+    );
+    let world = world(PolicyPreset::Classic);
     assert_eq!(forgot(&world, "alice").await.1.heading(), "Answer your security questions");
     let dashboard = administrator(&world).await.get("/admin/").await;
     assert!(dashboard.html.contains("accepts security questions, which others can guess"));
@@ -252,7 +255,12 @@ async fn the_classic_preset_asks_questions_and_says_that_they_are_weak() {
 
 #[tokio::test]
 async fn a_form_that_is_saved_untouched_changes_no_policy_and_an_override_is_marked() {
-    for world in [with_defaults(), world(Preset::Standard), world(Preset::Strict), world(Preset::Classic)] {
+    for world in [
+        with_defaults(),
+        world(PolicyPreset::Standard),
+        world(PolicyPreset::Strict),
+        world(PolicyPreset::Classic),
+    ] {
         let before = policy(&world);
         let mut root = administrator(&world).await;
         let path = format!("/admin/policies/{}", before.id);
@@ -261,7 +269,7 @@ async fn a_form_that_is_saved_untouched_changes_no_policy_and_an_override_is_mar
         send(&mut root, &path, &fields).await;
         assert_eq!(policy(&world), ManagementPolicy { name: "Renamed".into(), ..before });
     }
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     let path = format!("/admin/policies/{}", policy(&world).id);
     let mut root = administrator(&world).await;
     assert!(!root.get(&path).await.html.contains("override the list"));
@@ -272,7 +280,7 @@ async fn a_form_that_is_saved_untouched_changes_no_policy_and_an_override_is_mar
 
 #[test]
 fn a_list_needs_level_eight_and_is_refused_if_no_user_could_pass_it() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     assert_eq!(config(&world).needs(), FeatureLevel::EIGHTH);
     let problem = |edit: fn(&mut ManagementPolicy)| {
         let mut policy = policy(&world);
@@ -282,7 +290,7 @@ fn a_list_needs_level_eight_and_is_refused_if_no_user_could_pass_it() {
     assert!(problem(|policy| policy.methods = None).contains("the policy has no list"));
     assert!(problem(|policy| policy.methods.as_mut().unwrap().offered.clear()).contains("offer enough"));
     assert!(
-        problem(|policy| policy.methods.as_mut().unwrap().needs = Requirement::any(4))
+        problem(|policy| policy.methods.as_mut().unwrap().needs = ProofRequirement::any(4))
             .contains("offer enough")
     );
     let by_email = problem(|policy| policy.methods.as_mut().unwrap().offered.push(ListedMethod::EmailCode));
@@ -316,7 +324,7 @@ async fn a_user_whose_answers_no_longer_pass_a_designed_reset_is_registered_only
 
 #[tokio::test]
 async fn the_page_that_asks_for_a_factor_before_a_change_offers_the_ways_out() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     add_app(&world, &mut alice(&world).await, 0).await;
     let (mut browser, overview) = overview(&world, "alice", "Alice-0ld-Secret").await;
     let page = press(&mut browser, "confirm-app").await;
@@ -325,7 +333,7 @@ async fn the_page_that_asks_for_a_factor_before_a_change_offers_the_ways_out() {
 
 #[tokio::test]
 async fn a_refused_passcode_names_the_protection_of_an_excluded_account() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     world.directory.edit("alice", |user| user.is_protected = true);
     let actor = Actor::Administrator(KeyedHash(Default::default()));
     let name = LoginName::parse("alice").unwrap();

@@ -5,18 +5,20 @@
 use crate::browser::*;
 use crate::fakes::*;
 use passquorum_domain::config::{ConfigChange, GeneralSettings};
-use passquorum_domain::mail::{Mail, MailSecurity, MailServer, MailSettings, Notices, QueuedMail};
+use passquorum_domain::email::{
+    EmailMessage, EmailSettings, NoticeRecipients, QueuedEmail, SmtpSecurity, SmtpServer,
+};
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::ports::{Clock, Vault};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::{Ticket, TicketKind, TicketState};
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::MailId;
+use passquorum_domain::types::ids::EmailId;
 use passquorum_domain::types::language::Language;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 
-pub(crate) fn with_mail(world: &World, notices: Notices) {
+pub(crate) fn with_mail(world: &World, notices: NoticeRecipients) {
     if world.consensus.state().level() < FeatureLevel::CURRENT {
         world.raise();
     }
@@ -24,15 +26,15 @@ pub(crate) fn with_mail(world: &World, notices: Notices) {
 }
 
 /// The same at the realm's present feature level.
-pub(crate) fn configure_mail(world: &World, notices: Notices) {
-    let server = MailServer {
+pub(crate) fn configure_mail(world: &World, notices: NoticeRecipients) {
+    let server = SmtpServer {
         host: "mail.example".into(),
         port: 25,
-        security: MailSecurity::Starttls,
+        security: SmtpSecurity::Starttls,
         authorities: String::new(),
         login: None,
     };
-    let mail = MailSettings {
+    let mail = EmailSettings {
         servers: vec![server],
         sender: "realm@corp.example".parse().unwrap(),
         sender_name: "Realm".into(),
@@ -49,10 +51,10 @@ pub(crate) fn configure_mail(world: &World, notices: Notices) {
 }
 
 /// The mails that wait, as they will be sent.
-pub(crate) fn letters(world: &World) -> Vec<Mail> {
+pub(crate) fn letters(world: &World) -> Vec<EmailMessage> {
     let state = world.consensus.state();
-    let open = |mail: &QueuedMail| {
-        let clear = world.vault.open(Purpose::Mail, mail.id.0.as_bytes(), mail.content()?).unwrap();
+    let open = |mail: &QueuedEmail| {
+        let clear = world.vault.open(KeyPurpose::Mail, mail.id.0.as_bytes(), mail.content()?).unwrap();
         Some(serde_json::from_slice(&clear).unwrap())
     };
     state.outbox().filter_map(open).collect()
@@ -60,7 +62,7 @@ pub(crate) fn letters(world: &World) -> Vec<Mail> {
 
 /// The recipient, language and subject of each waiting mail.
 pub(crate) fn mails(world: &World) -> Vec<(String, String, String)> {
-    let about = |mail: Mail| (mail.to.to_string(), mail.language.to_string(), mail.subject);
+    let about = |mail: EmailMessage| (mail.to.to_string(), mail.language.to_string(), mail.subject);
     let mut mails: Vec<_> = letters(world).into_iter().map(about).collect();
     mails.sort();
     mails
@@ -69,7 +71,7 @@ pub(crate) fn mails(world: &World) -> Vec<(String, String, String)> {
 #[tokio::test]
 async fn the_user_is_told_and_the_administrators_where_a_policy_says_so() {
     let world = World::new();
-    with_mail(&world, Notices { user: true, administrators: true });
+    with_mail(&world, NoticeRecipients { user: true, administrators: true });
     let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
     let told = mails(&world);
@@ -84,7 +86,7 @@ async fn a_reset_that_the_directory_refuses_is_reported_to_the_user_and_the_admi
     let world = World::new();
     let node = world.node("n1");
     register(&node, "alice", "Alice-0ld-Secret").await;
-    with_mail(&world, Notices { user: true, administrators: true });
+    with_mail(&world, NoticeRecipients { user: true, administrators: true });
     let mut browser = Browser::new(node);
     start(&mut browser, "forgot-password", "alice").await;
     browser.post(STEP, &ANSWERS).await;
@@ -99,9 +101,9 @@ async fn a_reset_that_the_directory_refuses_is_reported_to_the_user_and_the_admi
 #[tokio::test]
 async fn nobody_is_told_where_a_policy_does_not_or_no_address_is_known() {
     for (notices, address) in [
-        (Notices { user: false, administrators: false }, Some("alice@corp.example")),
-        (Notices::default(), None),
-        (Notices::default(), Some("alice@corp.example\r\nBcc: x@y.z")),
+        (NoticeRecipients { user: false, administrators: false }, Some("alice@corp.example")),
+        (NoticeRecipients::default(), None),
+        (NoticeRecipients::default(), Some("alice@corp.example\r\nBcc: x@y.z")),
     ] {
         let world = World::new();
         with_mail(&world, notices);
@@ -115,11 +117,11 @@ async fn nobody_is_told_where_a_policy_does_not_or_no_address_is_known() {
 #[tokio::test]
 async fn a_workflow_may_have_others_told_than_its_policy() {
     for (own, expected) in [
-        (Notices { user: false, administrators: true }, &["admin@corp.example"][..]),
-        (Notices { user: false, administrators: false }, &[]),
+        (NoticeRecipients { user: false, administrators: true }, &["admin@corp.example"][..]),
+        (NoticeRecipients { user: false, administrators: false }, &[]),
     ] {
         let world = World::new();
-        with_mail(&world, Notices::default());
+        with_mail(&world, NoticeRecipients::default());
         let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
         let register_workflow =
             policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::Register);
@@ -135,7 +137,7 @@ async fn a_workflow_may_have_others_told_than_its_policy() {
 #[tokio::test]
 async fn the_mail_about_a_task_is_queued_by_the_time_its_ticket_is_closed() {
     let world = World::new();
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     let node = world.node("n1");
     register(&node, "alice", "Alice-0ld-Secret").await;
     let mut browser = Browser::new(node);
@@ -162,14 +164,14 @@ async fn the_mail_about_a_task_is_queued_by_the_time_its_ticket_is_closed() {
 #[tokio::test]
 async fn a_full_outbox_fails_nobodys_task() {
     let world = World::new();
-    with_mail(&world, Notices::default());
-    for number in 0..QueuedMail::MOST_WAITING as u128 {
-        let id = MailId(uuid::Uuid::from_u128(number));
-        let content = world.vault.seal(Purpose::Mail, id.0.as_bytes(), b"{}").unwrap();
+    with_mail(&world, NoticeRecipients::default());
+    for number in 0..QueuedEmail::MAX_WAITING as u128 {
+        let id = EmailId(uuid::Uuid::from_u128(number));
+        let content = world.vault.seal(KeyPurpose::Mail, id.0.as_bytes(), b"{}").unwrap();
         let not_after = world.clock.now().plus(Span::hours(1));
         world.consensus.apply(Action::QueueMail { id, subject: None, content, not_after }).unwrap();
     }
     let page = register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     assert_eq!(page.heading(), "Your security questions have been saved", "{}", page.html);
-    assert_eq!(world.consensus.state().outbox_count().waiting, QueuedMail::MOST_WAITING);
+    assert_eq!(world.consensus.state().outbox_count().waiting, QueuedEmail::MAX_WAITING);
 }

@@ -10,17 +10,17 @@ use crate::helpdesk_tasks::by_method::edit_policy;
 use crate::helpdesk_tasks::{act, hilda, named};
 use crate::perimeter::Wire;
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection};
-use passquorum_domain::directory::{Computer, ComputerName, DistinguishedName, ObjectGuid};
+use passquorum_domain::directory::{ComputerAccount, ComputerName, DistinguishedName, ObjectGuid};
 use passquorum_domain::policy::helpdesk::HelpdeskPolicy;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
-use passquorum_domain::state::offline::CHALLENGE_LIFE;
+use passquorum_domain::state::offline::CHALLENGE_LIFETIME;
 use passquorum_offline::code::Challenge;
 use passquorum_offline::keys::SecretKey;
-use passquorum_offline::pairing::Pairing;
-use passquorum_offline::record::{self, Enrolment, Keys};
-use passquorum_sites_engine::offline::fleet;
-use passquorum_sites_engine::offline::fleet::Readiness;
+use passquorum_offline::pairing::PairingKey;
+use passquorum_offline::record::{self, ComputerEnrolment, EnrolledKeys};
+use passquorum_sites_engine::offline::management;
+use passquorum_sites_engine::offline::management::ComputerReadiness;
 use uuid::Uuid;
 
 const NEW: &str = "Correct-Horse-7";
@@ -52,22 +52,22 @@ fn allow(world: &World, offline: bool) {
 }
 
 /// Enrols the computer `LAP<number>` with the key that the realm offers.
-pub(crate) fn enrol(world: &World, number: u8, edit: impl FnOnce(&mut Computer)) -> Pairing {
+pub(crate) fn enrol(world: &World, number: u8, edit: impl FnOnce(&mut ComputerAccount)) -> PairingKey {
     let mut guid = ObjectGuid([number; 16]);
     guid.0[0] = 0xff;
     let own = SecretKey::from_bytes([number; 32]);
     let realm = world.consensus.state().offline_offer().unwrap().key;
-    let keys = vec![Keys { computer: own.public(), realm, made: 1 }];
-    let enrolment = Some(Enrolment { keys, client: "linux 1".into(), seen: u64::MAX });
+    let keys = vec![EnrolledKeys { computer: own.public(), realm, made: 1 }];
+    let enrolment = Some(ComputerEnrolment { keys, client: "linux 1".into(), seen: u64::MAX });
     let name = ComputerName::parse(&format!("LAP{number}")).unwrap();
-    let mut computer = Computer { guid, name, is_disabled: false, is_member: true, enrolment };
+    let mut computer = ComputerAccount { guid, name, is_disabled: false, is_member: true, enrolment };
     edit(&mut computer);
     world.directory.computers.lock().unwrap().insert(computer.name.clone(), computer);
-    Pairing::at_computer(Uuid::from_bytes_le(guid.0), &own, &realm).unwrap()
+    PairingKey::at_computer(Uuid::from_bytes_le(guid.0), &own, &realm).unwrap()
 }
 
 /// What the computer expects for Alice.
-pub(crate) fn expected(world: &World, pairing: &Pairing, challenge: Challenge, password: &str) -> String {
+pub(crate) fn expected(world: &World, pairing: &PairingKey, challenge: Challenge, password: &str) -> String {
     let user = Uuid::from_bytes_le(world.directory.user("alice").record.user.guid.0);
     pairing.response(challenge, user, password).unwrap().to_string()
 }
@@ -171,15 +171,20 @@ async fn what_speaks_against_a_response_is_said_before_the_password_is_set() {
     }
     is_refused(&world, "LAP5", challenge, "has not enrolled").await;
     let name = ComputerName::parse("LAP1").unwrap();
-    fleet::set_revoked(&world.ports(), Actor::Realm, &name, true).await.unwrap();
+    management::set_revoked(&world.ports(), Actor::Realm, &name, true).await.unwrap();
     is_refused(&world, "LAP1", challenge, "has revoked").await;
-    let listed = fleet::computers(&world.ports()).await.unwrap();
+    let listed = management::computers(&world.ports()).await.unwrap();
     let readiness: Vec<_> = listed.iter().map(|one| one.readiness).collect();
     assert_eq!(
         readiness,
-        [Readiness::Revoked, Readiness::Ready, Readiness::NotInGroups, Readiness::Disabled]
+        [
+            ComputerReadiness::Revoked,
+            ComputerReadiness::Ready,
+            ComputerReadiness::NotInGroups,
+            ComputerReadiness::Disabled
+        ]
     );
-    fleet::set_revoked(&world.ports(), Actor::Realm, &name, false).await.unwrap();
+    management::set_revoked(&world.ports(), Actor::Realm, &name, false).await.unwrap();
     let mut phone = Phone::at(world.node("n1"), "LAP1", challenge).await;
     world.directory.edit("alice", |user| user.record.status.expired = true);
     assert!(phone.set(NEW).await.html.contains("disabled or has expired"));
@@ -210,14 +215,14 @@ async fn the_first_page_names_typing_errors_and_reveals_nothing_about_computers(
     let world = world().await;
     let challenge = enrol(&world, 1, |_| {}).challenge(1).to_string();
     let mut browser = Browser::new(world.node("n1"));
-    assert!(browser.get("/self-service/").await.html.contains(record::PATH));
+    assert!(browser.get("/self-service/").await.html.contains(record::PAGE_PATH));
     for (computer, challenge, text) in [
         ("LAP1", "00000-00001", "typing error"),
         ("LAP1", "", "the 10 letters"),
         ("\"><b>", challenge.as_str(), "as the computer shows it"),
         ("NOWHERE", challenge.as_str(), "Answer your security questions"),
     ] {
-        browser.get(record::PATH).await;
+        browser.get(record::PAGE_PATH).await;
         let page =
             browser.post(START, &[("name", "alice"), ("computer", computer), ("challenge", challenge)]).await;
         assert!(page.html.contains(text) && !page.html.contains("<b>"), "{text}: {}", page.html);
@@ -249,13 +254,13 @@ async fn an_older_key_serves_until_it_is_retired() {
     let ports = world.ports();
     let laptop = enrol(&world, 1, |_| {});
     let older = world.consensus.state().offline().offered().unwrap().fingerprint();
-    assert!(fleet::retire(&ports, Actor::Realm, &older).await.is_err(), "the realm still offers it");
-    fleet::rotate(&ports, Actor::Realm).await.unwrap();
-    assert_eq!(fleet::computers(&ports).await.unwrap()[0].readiness, Readiness::OlderKey);
+    assert!(management::retire(&ports, Actor::Realm, &older).await.is_err(), "the realm still offers it");
+    management::rotate(&ports, Actor::Realm).await.unwrap();
+    assert_eq!(management::computers(&ports).await.unwrap()[0].readiness, ComputerReadiness::OlderKey);
     assert!(
         response(&Phone::at(world.node("n1"), "LAP1", laptop.challenge(1)).await.set(NEW).await).is_some()
     );
-    fleet::retire(&ports, Actor::Realm, &older).await.unwrap();
+    management::retire(&ports, Actor::Realm, &older).await.unwrap();
     assert_eq!(world.consensus.state().offline().answered(), 0);
     is_refused(&world, "LAP1", laptop.challenge(1), "restored from an older backup").await;
     let renewed = enrol(&world, 1, |_| {}).challenge(1);
@@ -274,7 +279,7 @@ async fn a_restored_realm_answers_nothing_until_every_earlier_challenge_has_expi
     leader(&world, 2).0.look().await;
     assert!(world.consensus.state().offline_offer().is_some_and(|offer| Some(offer) != before));
     is_refused(&world, "LAP1", challenge, "just restored from a backup").await;
-    world.clock.forward(CHALLENGE_LIFE);
+    world.clock.forward(CHALLENGE_LIFETIME);
     assert!(response(&Phone::at(world.node("n1"), "LAP1", challenge).await.set(NEW).await).is_some());
 }
 

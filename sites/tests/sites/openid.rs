@@ -13,7 +13,7 @@ use http::StatusCode;
 use issuer::{Played, SITE, query};
 use passquorum_domain::policy::workflow::{Activity, Factor, FactorAuthentication, ResetPassword};
 use passquorum_domain::ports::Vault as _;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use serde_json::{Value, json};
 use std::sync::Arc;
@@ -79,7 +79,7 @@ async fn begin(world: &World, name: &str) -> (Browser, String) {
 /// The notes of the audit, one a line.
 fn notes(world: &World) -> String {
     let open = |detail| {
-        String::from_utf8(world.vault.open(Purpose::AuditDetail, &[], detail).unwrap().to_vec()).unwrap()
+        String::from_utf8(world.vault.open(KeyPurpose::AuditDetail, &[], detail).unwrap().to_vec()).unwrap()
     };
     world
         .consensus

@@ -7,7 +7,7 @@ use crate::fakes::World;
 use crate::notify::{mails, with_mail};
 use http::StatusCode;
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::*;
 use passquorum_domain::types::ids::WorkflowId;
@@ -47,7 +47,7 @@ fn workflow(kind: WorkflowKind, activities: Vec<Activity>) -> Workflow {
 #[tokio::test]
 async fn people_turn_off_what_they_may_and_are_told_the_rest() {
     let world = World::raised();
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     let offered = [NotificationEvent::Questions, NotificationEvent::Failure];
     let subscribe = Activity::SubscribeToNotifications(SubscribeToNotifications::of(offered));
     change(&world, |policy| {

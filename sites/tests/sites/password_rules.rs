@@ -9,8 +9,8 @@ use crate::staff::{administrator, fields_of, location, send, set};
 use http::StatusCode;
 use passquorum_domain::config::ConfigChange;
 use passquorum_domain::policy::password_rules::{
-    BreachedRule, DictionaryRule, PasswordRule, PropertiesRule, RepetitionRule, SequenceRule, SymmetryRule,
-    UserProperty,
+    BreachedRule, LegacyDictionaryRule, LegacyPropertiesRule, PasswordRule, RepetitionRule, SequenceRule,
+    SymmetryRule, UserProperty,
 };
 
 fn rules() -> Vec<PasswordRule> {
@@ -28,8 +28,11 @@ fn rules() -> Vec<PasswordRule> {
             part: Some(5),
             case_sensitive: false,
         }),
-        PasswordRule::Dictionary(DictionaryRule { words: ["Quarterly".to_owned()].into(), anywhere: true }),
-        PasswordRule::Properties(PropertiesRule {
+        PasswordRule::Dictionary(LegacyDictionaryRule {
+            words: ["Quarterly".to_owned()].into(),
+            anywhere: true,
+        }),
+        PasswordRule::Properties(LegacyPropertiesRule {
             properties: [UserProperty::AccountName, UserProperty::PrincipalName].into(),
             shortest: 3,
         }),

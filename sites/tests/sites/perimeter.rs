@@ -10,10 +10,12 @@ use passquorum_domain::ports::Vault;
 use passquorum_domain::state::ticket::TicketState;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_domain::types::sealed::Purpose;
-use passquorum_sites::Failure;
+use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_sites::AppError;
 use passquorum_sites_engine::self_service::wire::{VoterTransport, dispatch};
-use passquorum_sites_engine::self_service::{Ask, SelfService, SelfServiceAnswer, StepState};
+use passquorum_sites_engine::self_service::{
+    SelfService, SelfServiceRequest, SelfServiceResponse, StepState,
+};
 use passquorum_sites_engine::visitor::Visitor;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -36,14 +38,18 @@ impl Wire {
 
 #[async_trait]
 impl VoterTransport for Wire {
-    async fn send(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
+    async fn send(
+        &self,
+        visitor: &Visitor,
+        ask: SelfServiceRequest,
+    ) -> Result<SelfServiceResponse, AppError> {
         if self.is_cut.load(Ordering::Relaxed) {
-            return Err(Failure::new(ErrorCode::NoVoter));
+            return Err(AppError::new(ErrorCode::NoVoter));
         }
         let sent = serde_json::to_vec(&(visitor, &ask)).unwrap();
-        let (visitor, ask): (Visitor, Ask) = serde_json::from_slice(&sent).unwrap();
+        let (visitor, ask): (Visitor, SelfServiceRequest) = serde_json::from_slice(&sent).unwrap();
         let answer = dispatch(&*self.voter, &visitor.told_by(NODE), ask).await;
-        serde_json::from_slice::<Result<SelfServiceAnswer, Failure>>(&serde_json::to_vec(&answer).unwrap())
+        serde_json::from_slice::<Result<SelfServiceResponse, AppError>>(&serde_json::to_vec(&answer).unwrap())
             .unwrap()
     }
 }
@@ -76,12 +82,16 @@ struct LaterVoter(Arc<Wire>);
 
 #[async_trait]
 impl VoterTransport for LaterVoter {
-    async fn send(&self, visitor: &Visitor, ask: Ask) -> Result<SelfServiceAnswer, Failure> {
-        let SelfServiceAnswer::Shown(mut shown) = self.0.send(visitor, ask).await? else {
+    async fn send(
+        &self,
+        visitor: &Visitor,
+        ask: SelfServiceRequest,
+    ) -> Result<SelfServiceResponse, AppError> {
+        let SelfServiceResponse::Step(mut shown) = self.0.send(visitor, ask).await? else {
             return Err(forbidden());
         };
         assert!(shown.run.activities.is_empty(), "no activity is named to another node");
-        let StepState::InWords(page) = &mut shown.step else { return Err(forbidden()) };
+        let StepState::Localized(page) = &mut shown.step else { return Err(forbidden()) };
         for (known, unknown) in [
             ("AuthenticateWithQuestions", "AuthenticateWithBadge"),
             ("Answer your security questions", "Hold your badge to the reader"),
@@ -90,12 +100,12 @@ impl VoterTransport for LaterVoter {
             assert!(page.contains(known), "{page}");
             *page = page.replace(known, unknown);
         }
-        Ok(SelfServiceAnswer::Shown(shown))
+        Ok(SelfServiceResponse::Step(shown))
     }
 }
 
-fn forbidden() -> Failure {
-    Failure::new(ErrorCode::Forbidden)
+fn forbidden() -> AppError {
+    AppError::new(ErrorCode::Forbidden)
 }
 
 #[tokio::test]
@@ -118,7 +128,7 @@ async fn the_audit_names_the_node_that_told_where_a_visitor_comes_from() {
     let state = world.consensus.state();
     let notes: Vec<String> = state
         .audit()
-        .filter_map(|record| world.vault.open(Purpose::AuditDetail, &[], record.detail.as_ref()?).ok())
+        .filter_map(|record| world.vault.open(KeyPurpose::AuditDetail, &[], record.detail.as_ref()?).ok())
         .map(|note| String::from_utf8(note.to_vec()).unwrap())
         .collect();
     assert!(notes.iter().any(|note| note.contains(" by way of node 4")), "{notes:?}");

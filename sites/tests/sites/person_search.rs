@@ -11,7 +11,7 @@ use crate::staff::{administrator, fields_of, send, set};
 use axum::Router;
 use http::StatusCode;
 use passquorum_domain::config::{
-    ConfigChange, GeneralSettings, LogonSettings, PersonSearch, PersonalData, ShownAttribute,
+    ConfigChange, GeneralSettings, LogonSettings, PersonSearch, PersonalData, VisibleAttribute,
 };
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::time::Span;
@@ -20,7 +20,7 @@ const SEARCH: &str = "/self-service/search/forgot-password";
 const START: &str = "/self-service/start/forgot-password";
 
 fn turn_on(world: &World, most: u32, edit: impl Fn(&mut GeneralSettings)) {
-    let search = PersonSearch { most, shown: [ShownAttribute::Department].into() };
+    let search = PersonSearch { most, shown: [VisibleAttribute::Department].into() };
     let mut general = world.consensus.state().config().unwrap().general.clone();
     general.logon = LogonSettings { search: Some(search), ..LogonSettings::default() };
     edit(&mut general);

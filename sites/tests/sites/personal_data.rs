@@ -5,7 +5,7 @@ use crate::fakes::World;
 use crate::staff::{administrator, fields_of, location, send, set, sign_in};
 use passquorum_domain::config::{ConfigChange, PersonalData};
 use passquorum_domain::policy::workflow::{
-    AcceptAgreement, Activity, AskedQuestions, QuestionAuthentication, ResetPassword,
+    AcceptAgreement, Activity, QuestionAuthentication, QuestionSelection, ResetPassword,
 };
 
 const NAMES: [&str; 4] = ["alice", "Alice", "Ames", "EXAMPLE\\al"];
@@ -25,7 +25,7 @@ async fn reset(personal_data: PersonalData) -> Vec<String> {
     };
     let world = World::with_steps(vec![
         agreement(),
-        Activity::AuthenticateWithQuestions(QuestionAuthentication::asking(AskedQuestions::All)),
+        Activity::AuthenticateWithQuestions(QuestionAuthentication::asking(QuestionSelection::All)),
         agreement(),
         Activity::ResetPassword(ResetPassword {
             unlock: true,

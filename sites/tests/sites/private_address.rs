@@ -9,13 +9,13 @@ use crate::staff::administrator;
 use crate::workflows::{assign, desk};
 use http::StatusCode;
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::workflow::*;
-use passquorum_domain::ports::{Answered, Vault as _};
+use passquorum_domain::ports::{ScriptOutput, Vault as _};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::TicketKind;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 
 const OWN: &str = "ann@home.example";
@@ -32,13 +32,13 @@ fn reset() -> Activity {
 }
 
 fn by_code(to: CodeAddress) -> Activity {
-    Activity::AuthenticateWithMailCode(MailCodeAuthentication { to, ..MailCodeAuthentication::default() })
+    Activity::AuthenticateWithMailCode(EmailCodeAuthentication { to, ..EmailCodeAuthentication::default() })
 }
 
 /// A realm in which a code sent to `to` allows a reset, and *Manage My Profile* asks for an address.
 fn world(to: CodeAddress, address: RegisterPrivateAddress) -> World {
     let world = World::raised();
-    with_mail(&world, Notices { user: false, administrators: false });
+    with_mail(&world, NoticeRecipients { user: false, administrators: false });
     world.set_steps(vec![by_code(to), reset()]);
     let mut policy = world.consensus.state().config().unwrap().policies.first().unwrap().clone();
     let manage = policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::ManageProfile);
@@ -190,7 +190,7 @@ async fn questions_and_address_stay_when_the_other_is_changed_or_taken_away() {
     assert_eq!(browser.post(STEP, &[("remove", "on")]).await.heading(), "Done");
     let (_, page) = managing(&world, "alice", PASSWORD).await;
     assert!(page.html.contains("Continue without one"), "{}", page.html);
-    let questions = QuestionAuthentication::asking(AskedQuestions::All);
+    let questions = QuestionAuthentication::asking(QuestionSelection::All);
     world.set_steps(vec![Activity::AuthenticateWithQuestions(questions), reset()]);
     let (mut browser, _) = forgotten(&world, "alice").await;
     assert_eq!(browser.post(STEP, &ANSWERS).await.heading(), PASSED);
@@ -278,7 +278,7 @@ async fn a_code_may_go_to_the_directorys_address_where_there_is_no_private_one()
 #[tokio::test]
 async fn the_person_is_told_at_work_and_the_audit_says_it_without_the_address() {
     let world = usual();
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     register_address(&world, "alice", PASSWORD, OWN).await;
     let mut told = letters(&world);
     told.retain(|mail| mail.to.as_str() == AT_WORK);
@@ -295,11 +295,13 @@ async fn the_person_is_told_at_work_and_the_audit_says_it_without_the_address() 
 
 #[tokio::test]
 async fn whom_a_script_refuses_neither_goes_on_nor_has_a_code_sent() {
-    let script = Hooks { script: "fn pre_load(run) {}".into(), ..Hooks::default() };
+    let script = ActivityHooks { script: "fn pre_load(run) {}".into(), ..ActivityHooks::default() };
     let around = Some(Box::new(script));
     let world = world(CodeAddress::Private, RegisterPrivateAddress { required: false, around });
     let (browser, _) = managing(&world, "alice", PASSWORD).await;
-    world.extensions.answer(|_| Ok(Answered { refuse: Some("Not now.".into()), ..Answered::default() }));
+    world
+        .extensions
+        .answer(|_| Ok(ScriptOutput { refuse: Some("Not now.".into()), ..ScriptOutput::default() }));
     for field in [("keep", "on"), ("address", OWN)] {
         let page = browser.clone().post(STEP, &[field]).await;
         assert_eq!(page.status, StatusCode::FORBIDDEN, "{field:?}: {}", page.html);
@@ -311,14 +313,14 @@ async fn whom_a_script_refuses_neither_goes_on_nor_has_a_code_sent() {
 async fn an_address_that_is_replaced_hears_of_it_whatever_was_turned_off_before() {
     let world = usual();
     register_address(&world, "alice", PASSWORD, OWN).await;
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     let mut policy = world.consensus.state().config().unwrap().policies.first().unwrap().clone();
     let manage = policy.workflows.iter_mut().find(|workflow| workflow.kind == WorkflowKind::ManageProfile);
     let choice = SubscribeToNotifications::of([NotificationEvent::Questions]);
     manage.unwrap().activities.push(Activity::SubscribeToNotifications(choice));
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(policy)));
     let guid = world.directory.user("alice").record.user.guid;
-    let subject = world.vault.keyed_hash(Purpose::Subject, &guid.0).unwrap();
+    let subject = world.vault.keyed_hash(KeyPurpose::Subject, &guid.0).unwrap();
     let events = [NotificationEvent::Questions].into();
     world.consensus.apply(Action::TurnOffNotifications { subject, events }).unwrap();
 
@@ -383,7 +385,7 @@ async fn the_helpdesk_has_questions_chosen_anew_also_where_an_address_is_asked_f
     let page = desk.submit("/helpdesk/enforce-update", &fields).await;
     assert!(page.html.contains("must choose new questions at the next password reset"), "{}", page.html);
 
-    let questions = QuestionAuthentication::asking(AskedQuestions::All);
+    let questions = QuestionAuthentication::asking(QuestionSelection::All);
     let address = Activity::RegisterPrivateAddress(RegisterPrivateAddress::default());
     world.set_steps(vec![Activity::AuthenticateWithQuestions(questions), address, reset()]);
     let (mut browser, _) = forgotten(&world, "alice").await;

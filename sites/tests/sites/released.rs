@@ -14,7 +14,7 @@ use axum::body::Body;
 use http::{Request, StatusCode};
 use passquorum_domain::policy::profile::ProfileValue;
 use passquorum_domain::ports::Clock as _;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
@@ -60,7 +60,7 @@ impl Released {
 
     fn of(held: Value) -> Self {
         let world = World::new();
-        let mut state = State::default();
+        let mut state = RealmState::default();
         for (key, cell) in typed::<Vec<_>>(&held["state"]) {
             state.restore_cell(key, cell).unwrap();
         }

@@ -13,10 +13,10 @@ use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, DomainConnection, GeneralSettings, PersonalData, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::UserScope;
-use passquorum_domain::ports::history::Entry;
+use passquorum_domain::ports::history::HistoryEntry;
 use passquorum_domain::ports::{Clock, Vault};
 use passquorum_domain::state::audit::{Actor, AuditEvent, EventOutcome};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
 
@@ -48,9 +48,9 @@ pub(crate) fn configure(world: &World, edit: impl FnOnce(&mut GeneralSettings)) 
 }
 
 /// A reset of Alice from before the window.
-pub(crate) fn reset_at(world: &World, at: Timestamp, note: &str) -> Entry {
-    let alice = world.vault.keyed_hash(Purpose::Subject, &[1; 16]).unwrap();
-    Entry {
+pub(crate) fn reset_at(world: &World, at: Timestamp, note: &str) -> HistoryEntry {
+    let alice = world.vault.keyed_hash(KeyPurpose::Subject, &[1; 16]).unwrap();
+    HistoryEntry {
         seq: 0,
         at,
         event: "password.reset".to_owned(),

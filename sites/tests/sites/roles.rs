@@ -9,11 +9,11 @@ use http::{Method, StatusCode};
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_sites::admin::ROUTES;
-use passquorum_sites::{Access, Permission};
+use passquorum_sites::{Permission, RouteAccess};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use uuid::Uuid;
@@ -101,14 +101,14 @@ async fn every_route_is_open_to_the_roles_that_it_is_for_and_to_no_other() {
     use Permission as P;
     let world = realm();
     for (name, permitted) in [
-        ("alice", &[P::Enter, P::SeeSettings, P::SeePolicies, P::SeePolicy][..]),
-        ("bob", &[P::Enter, P::SeeHistory, P::SeeAudit, P::LookUp]),
+        ("alice", &[P::Enter, P::ViewSettings, P::ViewPolicies, P::ViewPolicy][..]),
+        ("bob", &[P::Enter, P::ViewHistory, P::ViewAudit, P::LookUp]),
         ("hilda", &[P::Enter, P::LookUp, P::Respond]),
-        ("olga", &[P::Enter, P::SeePolicies, P::SeePolicy, P::EditPolicy, P::SeeHistory, P::TakeBack]),
+        ("olga", &[P::Enter, P::ViewPolicies, P::ViewPolicy, P::EditPolicy, P::ViewHistory, P::Revert]),
         ("root", &[]),
     ] {
         let browser = signed_in(&world, name).await;
-        for route in ROUTES.iter().filter(|route| route.access != Access::Open) {
+        for route in ROUTES.iter().filter(|route| route.access != RouteAccess::Public) {
             let what = format!("{name}: {} {}", route.method, route.path);
             let permission = route.permission.unwrap_or_else(|| panic!("{what} names no permission"));
             // Signing out ends the session for every clone of the browser, so that route gets its own session.
@@ -324,7 +324,7 @@ async fn while_the_domain_cannot_be_asked_nobody_has_more_than_before() {
     let mut olga = signed_in(&world, "olga").await;
     let path = format!("/admin/policies/{POLICY}");
     let fields = fields_of(&olga.get(&path).await);
-    world.directory.set_controller(Controller::Fails(DirectoryReason::Unreachable));
+    world.directory.set_controller(Controller::Fails(DirectoryErrorKind::Unreachable));
     assert_eq!(bob.submit("/admin/general", &[("revision", "0")]).await.status, StatusCode::FORBIDDEN);
     assert_ne!(send(&mut olga, &path, &fields).await.status, StatusCode::FORBIDDEN);
     assert_eq!(olga.submit("/admin/general", &[("revision", "0")]).await.status, StatusCode::FORBIDDEN);

@@ -10,11 +10,11 @@ use crate::staff::{administrator, fields_of, send, set};
 use http::StatusCode;
 use passquorum_domain::config::admin_role::AdminRole;
 use passquorum_domain::policy::workflow::*;
-use passquorum_domain::ports::{Answered, Phase, ScriptFault};
+use passquorum_domain::ports::{ScriptError, ScriptOutput, ScriptPhase};
 
 /// A password check, then an unlock with a script around it.
 fn steps() -> Vec<Activity> {
-    let around = Hooks {
+    let around = ActivityHooks {
         script: "fn pre_load(run) {}".into(),
         reads: ["department".parse().unwrap()].into(),
         command: None,
@@ -37,7 +37,7 @@ async fn a_run_that_fails_is_found_by_the_request_that_the_persons_page_names() 
     let world = realm_with_ordinary_alice();
     give(&world, "bob", AdminRole::PolicyAdministrator([OTHER].into()));
     world.set_steps(steps());
-    let fault = ScriptFault { line: 4, column: 7, message: "there is no function shwo".into() };
+    let fault = ScriptError { line: 4, column: 7, message: "there is no function shwo".into() };
     world.extensions.answer(move |_| Err(fault.clone().into()));
     world.extensions.print(3, "planted <words>");
     let node = world.node("n1");
@@ -74,10 +74,10 @@ async fn what_a_script_makes_of_an_entry_is_not_for_who_may_only_edit_the_policy
     let world = realm_with_ordinary_alice();
     let own = Activity::Custom(Box::new(badge()));
     world.set_steps([steps(), vec![own]].concat());
-    let fault = ScriptFault { line: 4, column: 7, message: "it gives up".into() };
+    let fault = ScriptError { line: 4, column: 7, message: "it gives up".into() };
     world.extensions.answer(move |told| match told.phase {
-        Phase::PostLoad if !told.form.is_empty() => Err(fault.clone().into()),
-        _ => Ok(Answered::default()),
+        ScriptPhase::PostLoad if !told.form.is_empty() => Err(fault.clone().into()),
+        _ => Ok(ScriptOutput::default()),
     });
     world.extensions.print(3, "planted");
     let node = world.node("n1");
@@ -102,7 +102,7 @@ async fn what_a_script_makes_of_an_entry_is_not_for_who_may_only_edit_the_policy
 async fn what_a_command_writes_is_for_the_full_role_alone() {
     let world = realm_with_ordinary_alice();
     let command = Some(FakeExtensions::COMMAND.parse().unwrap());
-    let around = Some(Box::new(Hooks { command, ..Hooks::default() }));
+    let around = Some(Box::new(ActivityHooks { command, ..ActivityHooks::default() }));
     world.set_steps(vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
         Activity::UnlockAccount(UnlockAccount { around }),

@@ -11,12 +11,14 @@ mod trial;
 
 use crate::browser::{Browser, Page, STEP, start, without_task};
 use crate::fakes::{Quorum, World};
-use passquorum_domain::config::factors::{FactorSettings, Provider, ProviderTemplate, Radius, RadiusServer};
+use passquorum_domain::config::factors::{
+    FactorSettings, MessageProvider, ProviderTemplate, RadiusServer, RadiusSettings,
+};
 use passquorum_domain::config::{ConfigChange, GeneralSettings};
 use passquorum_domain::policy::workflow::{Activity, FactorAuthentication, ResetPassword};
 use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::audit::AuditEvent;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use played::Played;
 use std::sync::Arc;
@@ -45,7 +47,7 @@ fn world(factor: &str) -> (World, Arc<Played>) {
 pub(crate) fn play(world: &World) -> Arc<Played> {
     let played = Arc::new(Played::default());
     *world.services.0.lock().unwrap() = Some(played.clone());
-    let seal = |context: &[u8]| world.vault.seal(Purpose::ServiceSecret, context, played::SECRET).unwrap();
+    let seal = |context: &[u8]| world.vault.seal(KeyPurpose::ServiceSecret, context, played::SECRET).unwrap();
     let server = |address: &str| {
         let address = address.parse().unwrap();
         let timeout = Span::seconds(5);
@@ -59,7 +61,7 @@ pub(crate) fn play(world: &World) -> Arc<Played> {
     let servers = vec![server(FIRST), server(SECOND)];
     let provider = |name: &str, template: ProviderTemplate| {
         let blank = template.provider(name.parse().unwrap());
-        Provider {
+        MessageProvider {
             user: "account".into(),
             password: Some(seal(&blank.context())),
             sender_id: "Example".into(),
@@ -71,7 +73,7 @@ pub(crate) fn play(world: &World) -> Arc<Played> {
     };
     let general = world.consensus.state().config().unwrap().general.clone();
     let factors = Box::new(FactorSettings {
-        radius: Some(Radius { label, user_attribute, nas_identifier, fixed_passcode: None, servers }),
+        radius: Some(RadiusSettings { label, user_attribute, nas_identifier, fixed_passcode: None, servers }),
         providers: vec![
             provider("sms", ProviderTemplate::InfobipSms),
             provider("push", ProviderTemplate::StarlingPush),

@@ -11,7 +11,7 @@ use http::StatusCode;
 use passquorum_domain::config::{DirectoryEndpoint, LdapsSettings, RealmConfig};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::configuration::setup::{self, PATH};
+use passquorum_sites_engine::configuration::setup::{self, SETUP_PATH};
 
 const STAFF: &str = "CN=Staff,DC=example,DC=com";
 const ADMINS: &str = "CN=PQ Admins,DC=example,DC=com";
@@ -36,7 +36,7 @@ async fn fill(browser: &mut Browser, page: &Page, entries: &[(&str, &str)]) -> P
     let mut fields = fields_of(page);
     entries.iter().for_each(|(name, value)| set(&mut fields, name, value));
     let fields: Vec<_> = fields.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
-    browser.post(PATH, &fields).await
+    browser.post(SETUP_PATH, &fields).await
 }
 
 /// A browser that has used a link, and the page that it sees then.
@@ -53,13 +53,13 @@ async fn only_the_browser_of_the_set_up_gets_suggestions_and_only_of_groups_and_
     let (mut browser, _) = admitted(&world).await;
     let mut stranger = Browser::new(world.node("n2"));
     stranger.get("/self-service/start/register").await;
-    browser.get(PATH).await;
+    browser.get(SETUP_PATH).await;
     let ask = async |browser: &mut Browser, kind| {
         browser.submit("/admin/setup/lookup", &[("kind", kind), ("text", "staff")]).await
     };
     assert!(ask(&mut browser, "group").await.html.contains(STAFF));
     assert_eq!(ask(&mut stranger, "group").await.status, StatusCode::NOT_FOUND);
-    browser.get(PATH).await;
+    browser.get(SETUP_PATH).await;
     assert!(ask(&mut browser, "user").await.status.is_client_error());
 }
 
@@ -70,13 +70,17 @@ async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
     let mut stranger = Browser::new(world.node("n2"));
     assert!(stranger.get("/admin/").await.html.contains("This service is not set up yet"));
     let of_another_day = first.replacen("key=A", "key=B", 1);
-    for address in
-        [PATH, "/admin/setup?step=Domain", "/admin/setup?key=", &of_another_day, &first[..first.len() - 4]]
-    {
+    for address in [
+        SETUP_PATH,
+        "/admin/setup?step=Domain",
+        "/admin/setup?key=",
+        &of_another_day,
+        &first[..first.len() - 4],
+    ] {
         assert_eq!(stranger.get(address).await.status, StatusCode::NOT_FOUND, "{address}");
     }
     let before = present(&world);
-    let sent = stranger.submit(PATH, &[("general.organisation", "Mine")]).await;
+    let sent = stranger.submit(SETUP_PATH, &[("general.organisation", "Mine")]).await;
     assert_eq!((sent.status, present(&world)), (StatusCode::NOT_FOUND, before));
 
     let seen_by_stranger = stranger.get(&first).await;
@@ -88,12 +92,16 @@ async fn a_link_lets_one_browser_in_once_and_nothing_else_does() {
     assert!(late.html.contains("passquorum access link"), "{}", late.html);
     assert_eq!(present(&world).general.organisation, "Corp");
     stranger.cookies.insert("__Host-pq-setup".to_owned(), owner.cookies["__Host-pq-setup"].clone());
-    assert_eq!(stranger.get(PATH).await.status, StatusCode::NOT_FOUND, "the cookie belongs to its browser");
+    assert_eq!(
+        stranger.get(SETUP_PATH).await.status,
+        StatusCode::NOT_FOUND,
+        "the cookie belongs to its browser"
+    );
 
-    assert_eq!(owner.get(PATH).await.status, StatusCode::OK);
+    assert_eq!(owner.get(SETUP_PATH).await.status, StatusCode::OK);
     let second = link(&world).await;
     assert_eq!(
-        owner.get(PATH).await.status,
+        owner.get(SETUP_PATH).await.status,
         StatusCode::NOT_FOUND,
         "a newer link shuts out a thief of the first"
     );
@@ -152,7 +160,7 @@ async fn a_domain_is_saved_only_if_a_controller_accepts_its_account() {
 async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_over() {
     let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
     let (mut browser, _) = admitted(&world).await;
-    let page = browser.get(PATH).await;
+    let page = browser.get(SETUP_PATH).await;
     assert!(page.html.contains("is reachable and accepts the access account"), "{}", page.html);
     world.directory.lose("OU=Typo,DC=example,DC=com");
     let page = fill(&mut browser, &page, &[("ous", "OU=Typo,DC=example,DC=com")]).await;
@@ -184,7 +192,7 @@ async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_ove
     let mut copy = browser.clone();
     let page = fill(&mut browser, &page, &[("you", "root")]).await;
     assert!(!page.html.contains("not set up"));
-    assert!(look(&mut copy, PATH).await.html.contains("The set-up is over"));
+    assert!(look(&mut copy, SETUP_PATH).await.html.contains("The set-up is over"));
     assert!(setup::another_link(&world.ports(), Actor::Realm).await.is_err());
     let mut elsewhere = Browser::new(world.node("n1"));
     for browser in [&mut elsewhere, &mut browser] {
@@ -203,7 +211,7 @@ async fn the_set_up_leads_to_an_administrator_who_can_sign_in_and_then_it_is_ove
 async fn the_set_up_preselects_the_standard_preset_with_passkeys_at_the_address_of_the_node() {
     let world = realm(RealmConfig { connections: config().connections, ..RealmConfig::empty() });
     let (mut browser, _) = admitted(&world).await;
-    let page = browser.get(PATH).await;
+    let page = browser.get(SETUP_PATH).await;
     fill(&mut browser, &page, &[("groups", STAFF)]).await;
     let page = browser.get("/admin/setup?step=Administrators").await;
     fill(&mut browser, &page, &[("administrators", ADMINS), ("you", "root")]).await;
@@ -269,7 +277,7 @@ async fn a_name_finds_the_domain_and_no_password_is_tried_before_the_fingerprint
 
 #[tokio::test]
 async fn a_ca_file_needs_no_fingerprint_on_either_page_and_replaces_what_was_presented() {
-    let ca = passquorum_text::Certificates::read(include_bytes!("authorities/one.pem")).unwrap();
+    let ca = passquorum_text::CertificateFile::read(include_bytes!("authorities/one.pem")).unwrap();
     let file = ("ca_file", "ca.cer", ca.der[0].as_slice());
     for (is_early, server) in [(true, "dns://corp.example"), (false, "ldaps://dc1.corp.example")] {
         let world = realm(RealmConfig::empty());
@@ -277,12 +285,13 @@ async fn a_ca_file_needs_no_fingerprint_on_either_page_and_replaces_what_was_pre
         let mut fields = fields_of(&page);
         set(&mut fields, "domain", "corp.example");
         let page =
-            upload(&mut browser, PATH, &fields, if is_early { file } else { ("ca_file", "", b"") }).await;
+            upload(&mut browser, SETUP_PATH, &fields, if is_early { file } else { ("ca_file", "", b"") })
+                .await;
         assert_eq!(page.html.contains("fingerprints match"), !is_early, "{}", page.html);
         let mut fields = fields_of(&page);
         set(&mut fields, "bind_name", "svc@corp.example");
         set(&mut fields, "bind_password", "Planted-Secret-1");
-        upload(&mut browser, PATH, &fields, if is_early { ("ca_file", "", b"") } else { file }).await;
+        upload(&mut browser, SETUP_PATH, &fields, if is_early { ("ca_file", "", b"") } else { file }).await;
         let saved = saved_domain(&world).unwrap();
         assert_eq!((saved.servers[0].as_str(), saved.authorities.trim()), (server, ca.to_pem().trim()));
     }

@@ -12,33 +12,35 @@ use crate::staff::{administrator, fields_of, location, look, send, set};
 use http::StatusCode;
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, LdapsSettings};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Span;
-use passquorum_sites::Failure;
+use passquorum_sites::AppError;
 use passquorum_sites::{SiteSettings, SourceLimits};
 use passquorum_sites_engine::app::App;
 use passquorum_sites_engine::staff::sign_in as engine;
-use passquorum_sites_engine::staff::sign_in::Admission;
+use passquorum_sites_engine::staff::sign_in::SignInDecision;
 use passquorum_sites_engine::visitor::session::BrowserId;
-use passquorum_sites_engine::visitor::session::Staff;
-use passquorum_sites_engine::visitor::{Form, Visitor};
+use passquorum_sites_engine::visitor::session::StaffSession;
+use passquorum_sites_engine::visitor::{FormData, Visitor};
 use std::net::IpAddr;
 
-async fn sign_in(world: &World, site: Site, name: &str, password: &str) -> Result<Staff, Failure> {
-    let form =
-        Form::from(vec![("name".to_owned(), name.to_owned()), ("password".to_owned(), password.to_owned())]);
+async fn sign_in(world: &World, site: Site, name: &str, password: &str) -> Result<StaffSession, AppError> {
+    let form = FormData::from(vec![
+        ("name".to_owned(), name.to_owned()),
+        ("password".to_owned(), password.to_owned()),
+    ]);
     let typed = engine::credentials(&form, &mut Default::default())
-        .ok_or_else(|| Failure::internal("not readable"))?;
+        .ok_or_else(|| AppError::internal("not readable"))?;
     let app = App::new(world.ports(), SourceLimits::new(SiteSettings::new("n1").into()));
     let (request, browser) = BrowserId::fresh(&*app.ports.entropy);
     let visitor = Visitor::new(request, browser, IpAddr::from([192, 0, 2, 9]).into());
     match engine::sign_in(&app, &visitor, site, &typed).await? {
-        Admission::Session(staff) => Ok(*staff),
-        Admission::Pending(_) => Err(Failure::internal("a second factor is needed")),
+        SignInDecision::Session(staff) => Ok(*staff),
+        SignInDecision::Pending(_) => Err(AppError::internal("a second factor is needed")),
     }
 }
 
@@ -62,7 +64,7 @@ async fn no_role_a_wrong_password_and_no_such_user_are_refused_alike() {
         (Site::Helpdesk, "root", "wrong"),
     ] {
         let failure = sign_in(&world, site, name, password).await.unwrap_err();
-        assert_eq!(failure, Failure::new(ErrorCode::WrongCredentials), "{name}");
+        assert_eq!(failure, AppError::new(ErrorCode::WrongCredentials), "{name}");
     }
     let state = world.consensus.state();
     let refusals = state.audit().filter(|record| matches!(record.event, AuditEvent::SignInRefused(_)));
@@ -87,7 +89,7 @@ async fn the_access_account_is_nobody_here_whatever_the_password() {
     world.consensus.configure(ConfigChange::PutConnection(Box::new(connection)));
     for password in ["wrong", "Rita-0ld-Secret"] {
         let failure = sign_in(&world, Site::Admin, "root", password).await.unwrap_err();
-        assert_eq!(failure, Failure::new(ErrorCode::WrongCredentials));
+        assert_eq!(failure, AppError::new(ErrorCode::WrongCredentials));
     }
     // Attempts on the access account count like those on an unknown name, and never reach the domain.
     for _ in 0..3 {
@@ -104,7 +106,7 @@ async fn who_may_not_log_on_that_way_is_refused_as_with_a_wrong_password_and_cou
     world.directory.edit("root", |user| user.is_restricted = true);
     for password in ["wrong", "Rita-0ld-Secret", "wrong", "Rita-0ld-Secret", "Rita-0ld-Secret"] {
         let failure = sign_in(&world, Site::Admin, "root", password).await.unwrap_err();
-        assert_eq!(failure, Failure::new(ErrorCode::WrongCredentials), "{password}");
+        assert_eq!(failure, AppError::new(ErrorCode::WrongCredentials), "{password}");
     }
     let failure = sign_in(&world, Site::Admin, "root", "Rita-0ld-Secret").await.unwrap_err();
     assert_eq!(failure.code, ErrorCode::Locked);
@@ -146,14 +148,14 @@ async fn a_right_password_at_the_other_site_is_told_to_whoever_has_a_role_there_
         sign_in(&world, own, name, password).await.unwrap();
         for _ in 0..5 {
             let failure = sign_in(&world, site, name, "wrong").await.unwrap_err();
-            assert_eq!(failure, Failure::new(ErrorCode::WrongCredentials), "a wrong one tells nothing");
+            assert_eq!(failure, AppError::new(ErrorCode::WrongCredentials), "a wrong one tells nothing");
         }
         assert_eq!(sign_in(&world, site, name, password).await.unwrap_err().code, ErrorCode::Locked);
         sign_in(&world, own, name, password).await.expect("the sites are counted apart");
     }
     for _ in 0..5 {
         let failure = sign_in(&world, Site::Admin, "alice", "Alice-0ld-Secret").await.unwrap_err();
-        assert_eq!(failure, Failure::new(ErrorCode::WrongCredentials), "whoever has no role learns nothing");
+        assert_eq!(failure, AppError::new(ErrorCode::WrongCredentials), "whoever has no role learns nothing");
     }
     let failure = sign_in(&world, Site::Admin, "alice", "Alice-0ld-Secret").await.unwrap_err();
     assert_eq!(failure.code, ErrorCode::Locked);
@@ -215,13 +217,13 @@ async fn whoever_has_lost_the_role_changes_nothing_more_and_is_signed_out() {
 #[tokio::test]
 async fn an_administrator_can_mend_the_settings_while_the_domain_cannot_be_asked_and_not_when_it_says_no() {
     for (reason, status) in [
-        (DirectoryReason::Unreachable, StatusCode::SEE_OTHER),
-        (DirectoryReason::NoAnswer, StatusCode::SEE_OTHER),
-        (DirectoryReason::UntrustedCertificate, StatusCode::SEE_OTHER),
-        (DirectoryReason::BindRefused, StatusCode::SEE_OTHER),
-        (DirectoryReason::AccessDenied, StatusCode::UNAUTHORIZED),
-        (DirectoryReason::NotFound, StatusCode::UNAUTHORIZED),
-        (DirectoryReason::Refused, StatusCode::UNAUTHORIZED),
+        (DirectoryErrorKind::Unreachable, StatusCode::SEE_OTHER),
+        (DirectoryErrorKind::NoResponse, StatusCode::SEE_OTHER),
+        (DirectoryErrorKind::UntrustedCertificate, StatusCode::SEE_OTHER),
+        (DirectoryErrorKind::BindRefused, StatusCode::SEE_OTHER),
+        (DirectoryErrorKind::AccessDenied, StatusCode::UNAUTHORIZED),
+        (DirectoryErrorKind::NotFound, StatusCode::UNAUTHORIZED),
+        (DirectoryErrorKind::Refused, StatusCode::UNAUTHORIZED),
     ] {
         let world = World::new();
         let mut browser = administrator(&world).await;

@@ -57,7 +57,7 @@ impl Visit {
         world.raise();
         let link = setup::another_link(&world.ports(), Actor::Realm).await.unwrap();
         let mut browser = Browser::new(world.node("n1"));
-        let page = browser.get(&link[link.find(setup::PATH).unwrap()..]).await.html;
+        let page = browser.get(&link[link.find(setup::SETUP_PATH).unwrap()..]).await.html;
         Self { browser, page, read: Vec::new() }
     }
 

@@ -9,7 +9,7 @@ use crate::perimeter::Wire;
 use crate::staff::{administrator, fields_of, location, save, send, set};
 use http::StatusCode;
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::policy::qa::Question;
+use passquorum_domain::policy::qa::SecurityQuestion;
 use passquorum_domain::policy::workflow::{AcceptAgreement, Activity, WorkflowKind};
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::translations::Translations;
@@ -122,7 +122,7 @@ async fn administrators_write_questions_and_workflows_in_every_language_of_the_p
     let looked = browser.submit(&path, &typed).await;
     assert!(looked.html.contains("texts.de") && first().texts.is_empty(), "{}", looked.html);
     assert_eq!(save(&mut browser, &path, &typed).await.status, StatusCode::SEE_OTHER);
-    let expected = Question { texts: german("Wo?"), text: "Where?".into(), ..first() };
+    let expected = SecurityQuestion { texts: german("Wo?"), text: "Where?".into(), ..first() };
     assert_eq!(first(), expected);
     let page = browser.get(&format!("{policy}/questions")).await;
     assert!(page.html.contains("name=\"texts.de\" value=\"Wo?\""), "{}", page.html);

@@ -14,7 +14,7 @@ use passquorum_domain::policy::enforcement::ReminderRule;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::ports::Vault as _;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId, WorkflowId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use uuid::Uuid;
 
 const STRICT: PolicyId = PolicyId(Uuid::from_u128(0xb2));
@@ -128,7 +128,8 @@ async fn a_domain_that_is_down_stops_no_staff_of_another_and_nobody_once_no_poli
     let world = world(&[]);
     let mut config = (**world.consensus.state().config().unwrap()).clone();
     for (connection, domain) in config.connections.iter_mut().zip(["example", "other"]) {
-        let sealed = world.vault.seal(Purpose::ServiceAccount, connection.id.0.as_bytes(), b"Svc-0ld-Secret");
+        let sealed =
+            world.vault.seal(KeyPurpose::ServiceAccount, connection.id.0.as_bytes(), b"Svc-0ld-Secret");
         connection.endpoint = DirectoryEndpoint::Ldaps(LdapsSettings {
             servers: vec![format!("ldaps://dc1.{domain}.com")],
             base: dn(&format!("DC={domain},DC=com")),
@@ -214,7 +215,7 @@ async fn whom_two_connections_show_is_counted_once_and_for_the_first_policy() {
 fn shared() -> World {
     let world = World::raised();
     let mut connection = world.consensus.state().config().unwrap().connections[0].clone();
-    let sealed = world.vault.seal(Purpose::ServiceAccount, CONNECTION.0.as_bytes(), b"Svc-0ld-Secret");
+    let sealed = world.vault.seal(KeyPurpose::ServiceAccount, CONNECTION.0.as_bytes(), b"Svc-0ld-Secret");
     connection.endpoint = DirectoryEndpoint::Ldaps(LdapsSettings {
         servers: vec!["ldaps://dc1.example.com".into()],
         base: dn("DC=example,DC=com"),
@@ -276,7 +277,7 @@ async fn a_connection_is_changed_for_all_or_copied_for_one_policy() {
     assert_eq!(copy.alias, "STRICT");
     let DirectoryEndpoint::Ldaps(ldaps) = &copy.endpoint else { panic!() };
     assert_eq!(ldaps.servers, ["ldaps://dc2.example.com"]);
-    let clear = world.vault.open(Purpose::ServiceAccount, copy.id.0.as_bytes(), &ldaps.bind_password);
+    let clear = world.vault.open(KeyPurpose::ServiceAccount, copy.id.0.as_bytes(), &ldaps.bind_password);
     assert_eq!(clear.unwrap().as_slice(), b"Svc-0ld-Secret", "its password is sealed for it");
     let strict = after.policy(STRICT).unwrap();
     assert_eq!(strict.scope[0].connection, copy.id);

@@ -13,8 +13,8 @@ use crate::staff::{administrator, fields_of, location, send, set};
 use http::StatusCode;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::webhook::{WebhookFault, WebhookStep};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::state::webhook::{WebhookError, WebhookStep};
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::webhook::{EventGroup, RecordDetail, RecordFormat, SigningKey, Webhook};
 
 const PATH: &str = "/admin/webhooks";
@@ -61,10 +61,10 @@ async fn a_webhook_is_added_told_of_changed_and_taken_away() {
     let [siem] = webhooks(&world).try_into().unwrap();
     assert_eq!(siem.events, [EventGroup::Nodes].into());
     let context = Webhook::context(siem.id, &siem.url);
-    assert_eq!(world.vault.open(Purpose::Webhook, &context, &siem.secret).unwrap().len(), 24);
+    assert_eq!(world.vault.open(KeyPurpose::Webhook, &context, &siem.secret).unwrap().len(), 24);
 
     let from = world.consensus.state().webhook(siem.id).unwrap().place;
-    let step = WebhookStep::Failed(WebhookFault::Answered(503));
+    let step = WebhookStep::Failed(WebhookError::HttpStatus(503));
     world.consensus.apply(Action::MoveWebhook { webhook: siem.id, from, step }).unwrap();
     let page = browser.get(PATH).await;
     assert!(page.html.contains(": it answers 503. Waiting records: 0."), "{}", page.html);
@@ -167,7 +167,7 @@ async fn a_secret_that_the_page_made_is_shown_once_and_signs_for_the_new_webhook
     }
     assert_eq!(send(&mut browser, PATH, &fields).await.status, StatusCode::SEE_OTHER);
     let [siem] = webhooks(&world).try_into().unwrap();
-    let stored = world.vault.open(Purpose::Webhook, &Webhook::context(siem.id, &siem.url), &siem.secret);
+    let stored = world.vault.open(KeyPurpose::Webhook, &Webhook::context(siem.id, &siem.url), &siem.secret);
     assert_eq!(stored.unwrap().as_slice(), SigningKey::parse(secret).unwrap().as_bytes());
     assert!(!browser.get(PATH).await.html.contains(secret));
 }
@@ -181,7 +181,7 @@ async fn a_test_goes_to_its_webhook_whatever_it_selects_and_an_older_failure_is_
     }
     let [first, second] = webhooks(&world).try_into().unwrap();
     let from = world.consensus.state().webhook(first.id).unwrap().place;
-    let step = WebhookStep::Failed(WebhookFault::Answered(503));
+    let step = WebhookStep::Failed(WebhookError::HttpStatus(503));
     world.consensus.apply(Action::MoveWebhook { webhook: first.id, from, step }).unwrap();
     let path = format!("{PATH}?test={}", first.id);
     assert!(browser.get(PATH).await.html.contains(&path));

@@ -17,7 +17,7 @@ use uuid::Uuid;
 
 const NEW: [(&str, &str); 2] = [("new", "Correct-Horse-7"), ("confirm", "Correct-Horse-7")];
 
-fn asks(ask: AskedQuestions) -> QuestionAuthentication {
+fn asks(ask: QuestionSelection) -> QuestionAuthentication {
     QuestionAuthentication::asking(ask)
 }
 
@@ -52,7 +52,8 @@ async fn begin(world: &World) -> (Browser, Page) {
 #[tokio::test]
 async fn a_workflow_does_one_thing_after_the_other_each_under_a_ticket_of_its_own() {
     let agreement = Activity::AcceptAgreement(AcceptAgreement::new("First <rule>.\r\n\r\nSecond rule."));
-    let world = World::with_steps(vec![agreement, questions(asks(AskedQuestions::All)), reset(), enable()]);
+    let world =
+        World::with_steps(vec![agreement, questions(asks(QuestionSelection::All)), reset(), enable()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     world.directory.edit("alice", |user| user.record.status.disabled = true);
     let (mut browser, page) = begin(&world).await;
@@ -81,7 +82,7 @@ async fn a_workflow_does_one_thing_after_the_other_each_under_a_ticket_of_its_ow
 #[tokio::test]
 async fn a_failure_after_a_mark_leads_back_to_the_first_step() {
     let back = Activity::RestartOnError(RestartOnError {});
-    let world = World::with_steps(vec![back, questions(asks(AskedQuestions::All)), reset()]);
+    let world = World::with_steps(vec![back, questions(asks(QuestionSelection::All)), reset()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, page) = begin(&world).await;
     assert_eq!(page.heading(), "Answer your security questions", "the mark itself has no page");
@@ -99,7 +100,7 @@ async fn a_failure_after_a_mark_leads_back_to_the_first_step() {
 #[tokio::test]
 async fn a_domain_that_cannot_be_reached_is_no_reason_to_begin_again() {
     let back = Activity::RestartOnError(RestartOnError {});
-    let world = World::with_steps(vec![questions(asks(AskedQuestions::All)), back, enable()]);
+    let world = World::with_steps(vec![questions(asks(QuestionSelection::All)), back, enable()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, _) = begin(&world).await;
     browser.post(STEP, &ANSWERS).await;
@@ -111,7 +112,7 @@ async fn a_domain_that_cannot_be_reached_is_no_reason_to_begin_again() {
 
 #[tokio::test]
 async fn a_running_task_keeps_the_steps_it_began_with_by_their_revision() {
-    let world = World::with_steps(vec![questions(asks(AskedQuestions::All)), reset(), enable()]);
+    let world = World::with_steps(vec![questions(asks(QuestionSelection::All)), reset(), enable()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, _) = begin(&world).await;
     let mut changed = policy();
@@ -147,7 +148,7 @@ const PET: QuestionId = QuestionId(Uuid::from_u128(4));
 async fn chosen_questions_are_asked_of_everyone_and_only_who_answered_them_passes() {
     let ask = |ids: &[QuestionId]| {
         let settings =
-            QuestionAuthentication { name_wrong: true, ..asks(AskedQuestions::These(ids.to_vec())) };
+            QuestionAuthentication { name_wrong: true, ..asks(QuestionSelection::These(ids.to_vec())) };
         World::with_steps(vec![questions(settings), reset()])
     };
     let world = ask(&[TOWN]);
@@ -178,10 +179,10 @@ async fn chosen_questions_are_asked_of_everyone_and_only_who_answered_them_passe
 async fn questions_are_drawn_from_the_wanted_sorts_and_too_few_let_nobody_in_where_that_is_wanted() {
     let only = |sort, count, too_few| {
         let settings =
-            QuestionAuthentication { from: [sort].into(), too_few, ..asks(AskedQuestions::Random(count)) };
+            QuestionAuthentication { from: [sort].into(), too_few, ..asks(QuestionSelection::Random(count)) };
         World::with_steps(vec![questions(settings), reset()])
     };
-    let world = only(QuestionSort::Own, 1, TooFew::Refuse);
+    let world = only(QuestionCategory::Own, 1, TooFewQuestions::Refuse);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, page) = begin(&world).await;
     assert!(
@@ -191,8 +192,8 @@ async fn questions_are_drawn_from_the_wanted_sorts_and_too_few_let_nobody_in_whe
     );
     assert_eq!(browser.post(STEP, &[("answer-0", ANSWERS[3].1)]).await.heading(), "Choose a new password");
 
-    for (too_few, passes) in [(TooFew::AskAll, true), (TooFew::Refuse, false)] {
-        let world = only(QuestionSort::Mandatory, 3, too_few);
+    for (too_few, passes) in [(TooFewQuestions::AskAll, true), (TooFewQuestions::Refuse, false)] {
+        let world = only(QuestionCategory::Mandatory, 3, too_few);
         register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
         let (mut browser, page) = begin(&world).await;
         assert_eq!(page.html.matches("name=\"answer-").count(), 2, "the policy has no more");
@@ -291,8 +292,8 @@ async fn a_passcode_of_the_helpdesk_lets_its_owner_choose_new_questions_once() {
 async fn a_passcode_leads_to_no_new_password_where_that_takes_more_than_answers() {
     let password = Activity::AuthenticateWithPassword(PasswordAuthentication {});
     for (proofs, title) in [
-        (vec![questions(asks(AskedQuestions::All))], "Choose a new password"),
-        (vec![questions(asks(AskedQuestions::All)), password], "Your security questions have been saved"),
+        (vec![questions(asks(QuestionSelection::All))], "Choose a new password"),
+        (vec![questions(asks(QuestionSelection::All)), password], "Your security questions have been saved"),
     ] {
         let world = World::raised();
         with_passcodes(&world);
@@ -337,7 +338,7 @@ async fn nobody_who_administers_or_helps_is_given_a_passcode_nor_anyone_whom_no_
 
 #[tokio::test]
 async fn more_answers_than_were_asked_for_look_the_same_for_everyone() {
-    let settings = QuestionAuthentication { name_wrong: true, ..asks(AskedQuestions::All) };
+    let settings = QuestionAuthentication { name_wrong: true, ..asks(QuestionSelection::All) };
     let world = World::with_steps(vec![questions(settings), reset()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let fields: Vec<_> = (0..50).map(|place| (format!("answer-{place}"), "Somewhere")).collect();
@@ -354,7 +355,7 @@ async fn more_answers_than_were_asked_for_look_the_same_for_everyone() {
 
 #[tokio::test]
 async fn the_last_page_tells_what_was_done_whatever_the_workflow_is_called() {
-    let world = World::with_steps(vec![questions(asks(AskedQuestions::All)), enable()]);
+    let world = World::with_steps(vec![questions(asks(QuestionSelection::All)), enable()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     world.directory.edit("alice", |user| user.record.status.disabled = true);
     let (mut browser, _) = begin(&world).await;
@@ -366,7 +367,7 @@ async fn the_last_page_tells_what_was_done_whatever_the_workflow_is_called() {
 
 #[tokio::test]
 async fn after_a_step_that_did_something_nobody_is_told_that_nothing_was_changed() {
-    let world = World::with_steps(vec![questions(asks(AskedQuestions::All)), reset(), enable()]);
+    let world = World::with_steps(vec![questions(asks(QuestionSelection::All)), reset(), enable()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let (mut browser, _) = begin(&world).await;
     browser.post(STEP, &ANSWERS).await;
@@ -402,7 +403,7 @@ async fn a_passcode_ends_with_its_time_and_guesses_lock_as_wrong_answers_do() {
 
 #[tokio::test]
 async fn whoever_begins_anew_is_asked_the_same_questions() {
-    let world = World::with_steps(vec![questions(asks(AskedQuestions::Random(1))), reset()]);
+    let world = World::with_steps(vec![questions(asks(QuestionSelection::Random(1))), reset()]);
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     let mut asked = BTreeSet::new();
     for _ in 0..12 {

@@ -11,26 +11,26 @@ use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, PoisonError, RwLock};
 
-use crate::engine::{Batch, Durability, Engine, EngineKind, JournalEngine, SledEngine, Visit};
+use crate::engine::{Durability, EngineKind, JournalEngine, KvEngine, ScanVisitor, SledEngine, WriteBatch};
 use crate::error::StoreError;
-use crate::format::{Format, JOURNAL_FOLDER, SLED_FOLDER, sync_directory};
+use crate::format::{JOURNAL_FOLDER, SLED_FOLDER, StorageFormat, sync_directory};
 
 /// The first format whose releases all read the journal.
-const JOURNAL_FROM: u32 = 7;
+const MIN_JOURNAL_FORMAT: u32 = 7;
 /// A journal that does not count: an unfinished copy, or one that sled has replaced.
-const UNUSED_JOURNAL: &str = "log.part";
+const UNUSED_JOURNAL_FOLDER: &str = "log.part";
 /// How many pairs one batch of the copy has.
-const COPIED_AT_ONCE: usize = 256;
+const COPY_BATCH_SIZE: usize = 256;
 
 #[derive(Debug)]
 pub(crate) struct DiskEngine {
     /// An error if a move failed after its rename may have happened. Only a new start can tell.
-    present: RwLock<Result<Box<dyn Engine>, String>>,
+    present: RwLock<Result<Box<dyn KvEngine>, String>>,
     /// Beside `present`, so that a status does not wait for a move.
     is_sled: AtomicBool,
     preferred: EngineKind,
     directory: PathBuf,
-    format: Arc<Format>,
+    format: Arc<StorageFormat>,
     lock: Arc<File>,
     has_tried: AtomicBool,
 }
@@ -54,7 +54,7 @@ impl EngineKind {
     }
 
     /// Opens the engine's own folder, and makes sure that a power failure cannot undo the rename that chose it.
-    fn open(self, directory: &Path, lock: &Arc<File>) -> Result<Box<dyn Engine>, StoreError> {
+    fn open(self, directory: &Path, lock: &Arc<File>) -> Result<Box<dyn KvEngine>, StoreError> {
         sync_directory(directory)?;
         Ok(match self {
             Self::Journal => {
@@ -68,7 +68,7 @@ impl EngineKind {
     fn remove_others(self, directory: &Path) -> Result<(), StoreError> {
         remove(&directory.join(match self {
             Self::Journal => SLED_FOLDER,
-            Self::Sled => UNUSED_JOURNAL,
+            Self::Sled => UNUSED_JOURNAL_FOLDER,
         }))
     }
 }
@@ -77,7 +77,7 @@ impl DiskEngine {
     pub(crate) fn open(
         directory: &Path,
         preferred: EngineKind,
-        format: Arc<Format>,
+        format: Arc<StorageFormat>,
         lock: Arc<File>,
     ) -> Result<Self, StoreError> {
         let kind = EngineKind::of(directory)?;
@@ -104,7 +104,7 @@ impl DiskEngine {
         }
     }
 
-    fn with<T>(&self, work: impl FnOnce(&dyn Engine) -> Result<T, StoreError>) -> Result<T, StoreError> {
+    fn with<T>(&self, work: impl FnOnce(&dyn KvEngine) -> Result<T, StoreError>) -> Result<T, StoreError> {
         match &*self.present.read().unwrap_or_else(PoisonError::into_inner) {
             Ok(engine) => work(&**engine),
             Err(failure) => Err(StoreError::Stopped(failure.clone())),
@@ -113,7 +113,7 @@ impl DiskEngine {
 
     fn move_if_due(&self) -> Result<(), StoreError> {
         let to = self.preferred;
-        let is_due = self.format.version() >= JOURNAL_FROM && self.in_use() != to;
+        let is_due = self.format.version() >= MIN_JOURNAL_FORMAT && self.in_use() != to;
         if !is_due || self.has_tried.swap(true, Ordering::Relaxed) {
             return Ok(());
         }
@@ -135,18 +135,18 @@ impl DiskEngine {
         Ok(())
     }
 
-    fn copy(&self, from: &dyn Engine, to: EngineKind) -> Result<(), StoreError> {
-        let unused = self.directory.join(UNUSED_JOURNAL);
+    fn copy(&self, from: &dyn KvEngine, to: EngineKind) -> Result<(), StoreError> {
+        let unused = self.directory.join(UNUSED_JOURNAL_FOLDER);
         self.in_use().remove_others(&self.directory)?;
         remove(&unused)?;
-        let copy: Box<dyn Engine> = match to {
+        let copy: Box<dyn KvEngine> = match to {
             EngineKind::Journal => Box::new(JournalEngine::create(&unused, Arc::clone(&self.lock))?),
             EngineKind::Sled => to.open(&self.directory, &self.lock)?,
         };
-        let mut batch = Batch::default();
+        let mut batch = WriteBatch::default();
         from.scan(&[], &[u8::MAX], &mut |key, value| {
             batch.put(key, value.to_vec());
-            if batch.changes.len() >= COPIED_AT_ONCE {
+            if batch.changes.len() >= COPY_BATCH_SIZE {
                 copy.write(std::mem::take(&mut batch), Durability::Buffered)?;
             }
             Ok(true)
@@ -155,16 +155,16 @@ impl DiskEngine {
     }
 
     /// Makes the finished copy the log.
-    fn switch(&self, to: EngineKind) -> Result<Box<dyn Engine>, StoreError> {
-        let [used, unused] = [JOURNAL_FOLDER, UNUSED_JOURNAL].map(|name| self.directory.join(name));
+    fn switch(&self, to: EngineKind) -> Result<Box<dyn KvEngine>, StoreError> {
+        let [used, unused] = [JOURNAL_FOLDER, UNUSED_JOURNAL_FOLDER].map(|name| self.directory.join(name));
         let (old, new) = if to == EngineKind::Journal { (unused, used) } else { (used, unused) };
         fs::rename(old, &new).map_err(StoreError::io("rename to", &new))?;
         to.open(&self.directory, &self.lock)
     }
 }
 
-impl Engine for DiskEngine {
-    fn write(&self, batch: Batch, durability: Durability) -> Result<(), StoreError> {
+impl KvEngine for DiskEngine {
+    fn write(&self, batch: WriteBatch, durability: Durability) -> Result<(), StoreError> {
         if durability == Durability::Synced {
             self.move_if_due()?;
         }
@@ -180,7 +180,7 @@ impl Engine for DiskEngine {
         self.with(|engine| engine.get(key))
     }
 
-    fn scan(&self, from: &[u8], to: &[u8], visit: Visit<'_>) -> Result<(), StoreError> {
+    fn scan(&self, from: &[u8], to: &[u8], visit: ScanVisitor<'_>) -> Result<(), StoreError> {
         self.with(|engine| engine.scan(from, to, visit))
     }
 

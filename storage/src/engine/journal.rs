@@ -4,7 +4,7 @@
 //! It suits data whose oldest part is deleted first. The oldest segment goes when little of it is in use, and that rest is appended again.
 //!
 //! Invariants: a segment is durable before the next one exists; records have consecutive numbers; the journal ends before the first
-//! record that is not whole, and is refused if its [mark](super::mark) shows that this record was durable.
+//! record that is not whole, and is refused if its [marker](super::sync_marker) shows that this record was durable.
 
 mod index;
 pub(crate) mod record;
@@ -14,32 +14,32 @@ use std::os::unix::fs::FileExt as _;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError};
 
-use super::mark::Mark;
-use crate::engine::{Batch, Durability, Engine, Visit};
+use super::sync_marker::SyncMarker;
+use crate::engine::{Durability, KvEngine, ScanVisitor, WriteBatch};
 use crate::error::StoreError;
 use crate::format::sync_directory;
-use index::{Index, Located};
+use index::{JournalIndex, ValueHandle};
 
 /// A segment takes no more records once it has this size.
 const SEGMENT_BYTES: u64 = 4 << 20;
 /// A segment grows by this many zeros at a time. The syncs in between write no metadata.
-const GROWTH: u64 = 64 << 10;
+const PREALLOCATE_BYTES: u64 = 64 << 10;
 /// The most bytes in use that are moved out of the oldest segment.
-const MOVED_BYTES: usize = 64 << 10;
+const MAX_COMPACTION_BYTES: usize = 64 << 10;
 /// How many keys a scan takes from the index at a time.
-const SCAN_KEYS: usize = 256;
+const SCAN_BATCH_SIZE: usize = 256;
 
-type Change = (Vec<u8>, Option<Vec<u8>>);
+type JournalChange = (Vec<u8>, Option<Vec<u8>>);
 
 /// A journal in its own directory.
 #[derive(Debug)]
 pub struct JournalEngine {
     path: PathBuf,
     // Whoever needs several of these locks takes them in this order.
-    tail: Mutex<Tail>,
+    tail: Mutex<JournalTail>,
     /// Held during a sync.
-    mark: Mutex<Mark>,
-    index: Mutex<Index>,
+    mark: Mutex<SyncMarker>,
+    index: Mutex<JournalIndex>,
     /// The first failure. The kernel reports a failed write once, so a later sync could succeed without the data.
     failure: OnceLock<String>,
     /// Keeps the data directory locked.
@@ -48,7 +48,7 @@ pub struct JournalEngine {
 
 /// The end of the journal.
 #[derive(Debug)]
-struct Tail {
+struct JournalTail {
     file: Arc<File>,
     segment: u32,
     /// The offset of the next record, and the size of the file.
@@ -92,7 +92,7 @@ impl JournalEngine {
     pub fn create(path: &Path, lock: Arc<File>) -> Result<Self, StoreError> {
         fs::create_dir(path).map_err(StoreError::io("create", path))?;
         open_segment(path, 1, true)?;
-        Mark::open(path)?;
+        SyncMarker::open(path)?;
         Self::open(path, lock)
     }
 
@@ -104,12 +104,12 @@ impl JournalEngine {
         let corrupt = |what: String| StoreError::corrupt("database", format!("{}: {what}", path.display()));
         let numbers = segments(path)?;
         let (Some(&first), Some(&newest), true) =
-            (numbers.first(), numbers.last(), path.join(Mark::NAME).is_file())
+            (numbers.first(), numbers.last(), path.join(SyncMarker::FILE_NAME).is_file())
         else {
             return Err(corrupt("files are missing".to_owned()));
         };
-        let mark = Mark::open(path)?;
-        let mut index = Index::default();
+        let mark = SyncMarker::open(path)?;
+        let mut index = JournalIndex::default();
         let mut last = None::<u64>;
         let mut oldest = 1;
         let mut end = 0;
@@ -150,7 +150,7 @@ impl JournalEngine {
         let rewritten = file.write_all_at(&unmarked, end - unmarked.len() as u64);
         let shortened = rewritten.and_then(|()| file.set_len(end)).and_then(|()| file.sync_all());
         shortened.map_err(StoreError::io("settle the last segment of", path))?;
-        let tail = Mutex::new(Tail { file, segment: newest, end, size: end, last, oldest });
+        let tail = Mutex::new(JournalTail { file, segment: newest, end, size: end, last, oldest });
         let mark = Mutex::new(mark);
         let index = Mutex::new(index);
         let failure = OnceLock::new();
@@ -170,11 +170,11 @@ impl JournalEngine {
         step().inspect_err(|error| drop(self.failure.set(error.to_string())))
     }
 
-    fn append(&self, tail: &mut Tail, changes: &[Change]) -> Result<(), StoreError> {
+    fn append(&self, tail: &mut JournalTail, changes: &[JournalChange]) -> Result<(), StoreError> {
         let mut bytes = record::encode(tail.last + 1, tail.oldest, changes)?;
         let end = tail.end + bytes.len() as u64;
         if end > tail.size {
-            tail.size = end.next_multiple_of(GROWTH);
+            tail.size = end.next_multiple_of(PREALLOCATE_BYTES);
             bytes.resize(usize::try_from(tail.size - tail.end).unwrap_or(bytes.len()), 0);
         }
         tail.file.write_all_at(&bytes, tail.end).map_err(StoreError::io("write to", &self.path))?;
@@ -195,20 +195,20 @@ impl JournalEngine {
         })
     }
 
-    fn begin_segment(&self, tail: &mut Tail) -> Result<(), StoreError> {
+    fn begin_segment(&self, tail: &mut JournalTail) -> Result<(), StoreError> {
         self.sync_to(&tail.file, tail.last)?;
         let segment = tail.segment + 1;
         let file = open_segment(&self.path, tail.segment + 1, true)?;
         sync_directory(&self.path)?;
         locked(&self.index).add_segment(segment, Arc::clone(&file));
-        *tail = Tail { file, segment, end: 0, size: 0, ..*tail };
+        *tail = JournalTail { file, segment, end: 0, size: 0, ..*tail };
         Ok(())
     }
 
     /// Deletes the oldest segment, if little of it is in use.
-    fn reclaim(&self, tail: &mut Tail) -> Result<(), StoreError> {
+    fn reclaim(&self, tail: &mut JournalTail) -> Result<(), StoreError> {
         let segment = tail.oldest;
-        if segment == tail.segment || locked(&self.index).live_bytes(segment) > MOVED_BYTES {
+        if segment == tail.segment || locked(&self.index).live_bytes(segment) > MAX_COMPACTION_BYTES {
             return Ok(());
         }
         let rest = locked(&self.index).in_segment(segment);
@@ -228,15 +228,15 @@ impl JournalEngine {
         sync_directory(&self.path)
     }
 
-    fn read(&self, located: &Located) -> Result<Vec<u8>, StoreError> {
+    fn read(&self, located: &ValueHandle) -> Result<Vec<u8>, StoreError> {
         let mut value = vec![0; located.length];
         located.file.read_exact_at(&mut value, located.offset).map_err(StoreError::io("read", &self.path))?;
         Ok(value)
     }
 }
 
-impl Engine for JournalEngine {
-    fn write(&self, batch: Batch, durability: Durability) -> Result<(), StoreError> {
+impl KvEngine for JournalEngine {
+    fn write(&self, batch: WriteBatch, durability: Durability) -> Result<(), StoreError> {
         let mut tail = locked(&self.tail);
         self.guarded(|| {
             if tail.end >= SEGMENT_BYTES {
@@ -268,10 +268,10 @@ impl Engine for JournalEngine {
         located.map(|located| self.read(&located)).transpose()
     }
 
-    fn scan(&self, from: &[u8], to: &[u8], visit: Visit<'_>) -> Result<(), StoreError> {
+    fn scan(&self, from: &[u8], to: &[u8], visit: ScanVisitor<'_>) -> Result<(), StoreError> {
         let mut from = from.to_vec();
         loop {
-            let some: Vec<Located> = locked(&self.index).range(&from, to).take(SCAN_KEYS).collect();
+            let some: Vec<ValueHandle> = locked(&self.index).range(&from, to).take(SCAN_BATCH_SIZE).collect();
             let Some(last) = some.last() else { return Ok(()) };
             from = [&last.key[..], &[0]].concat();
             for located in &some {

@@ -8,14 +8,14 @@ use std::path::Path;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use crate::engine::{Batch, Durability, Engine, Visit};
+use crate::engine::{Durability, KvEngine, ScanVisitor, WriteBatch};
 use crate::error::StoreError;
 
-type Map = BTreeMap<Vec<u8>, Vec<u8>>;
+type ByteMap = BTreeMap<Vec<u8>, Vec<u8>>;
 
 /// What happens to unsynced batches in a crash.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Crash {
+pub enum CrashMode {
     /// All are lost, as in a power failure.
     LoseUnsynced,
     /// Only this number of the oldest batches reached the disk before the power failed. Every engine guarantees at
@@ -30,17 +30,17 @@ pub enum Crash {
 
 /// The error of a refused write.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Refusal {
+pub enum WriteFault {
     DiskFull,
     IoError,
 }
 
 #[derive(Debug, Clone, Default)]
-struct Disk {
-    durable: Map,
-    unsynced: Vec<Batch>,
-    current: Map,
-    refusal: Option<Refusal>,
+struct MemoryEngineState {
+    durable: ByteMap,
+    unsynced: Vec<WriteBatch>,
+    current: ByteMap,
+    refusal: Option<WriteFault>,
     sync_lies: bool,
     latency: Duration,
     batches: u64,
@@ -48,22 +48,22 @@ struct Disk {
 }
 
 #[derive(Debug, Clone, Default)]
-pub struct MemoryEngine(Arc<Mutex<Disk>>);
+pub struct MemoryEngine(Arc<Mutex<MemoryEngineState>>);
 
 impl MemoryEngine {
     /// Simulates the end of the process that used the disk. `crash` decides what happens to unsynced batches.
-    pub fn crash(&self, crash: Crash) {
+    pub fn crash(&self, crash: CrashMode) {
         let mut disk = self.disk();
         let unsynced = std::mem::take(&mut disk.unsynced);
         let mut durable = std::mem::take(&mut disk.durable);
         let last = unsynced.len().saturating_sub(1);
         for (at, mut batch) in unsynced.into_iter().enumerate() {
             match crash {
-                Crash::LoseUnsynced => break,
-                Crash::KeepFirst(kept) if at >= kept => break,
-                Crash::KeepFirst(_) | Crash::KeepUnsynced => {}
-                Crash::TearLast(keep) if at == last => batch.changes.truncate(keep),
-                Crash::TearLast(_) => {}
+                CrashMode::LoseUnsynced => break,
+                CrashMode::KeepFirst(kept) if at >= kept => break,
+                CrashMode::KeepFirst(_) | CrashMode::KeepUnsynced => {}
+                CrashMode::TearLast(keep) if at == last => batch.changes.truncate(keep),
+                CrashMode::TearLast(_) => {}
             }
             apply(&mut durable, &batch);
         }
@@ -78,7 +78,7 @@ impl MemoryEngine {
     }
 
     /// Refuses every write and sync from now on, or accepts them again.
-    pub fn refuse_writes(&self, refusal: Option<Refusal>) {
+    pub fn refuse_writes(&self, refusal: Option<WriteFault>) {
         self.disk().refusal = refusal;
     }
 
@@ -95,7 +95,7 @@ impl MemoryEngine {
     /// Flips one bit of the stored value of `key`. Returns whether the bit exists.
     pub fn flip_bit(&self, key: &[u8], bit: usize) -> bool {
         let mut disk = self.disk();
-        let Disk { durable, current, .. } = &mut *disk;
+        let MemoryEngineState { durable, current, .. } = &mut *disk;
         let mut flipped = false;
         for map in [durable, current] {
             if let Some(byte) = map.get_mut(key).and_then(|value| value.get_mut(bit / 8)) {
@@ -141,17 +141,17 @@ impl MemoryEngine {
         (disk.batches, disk.syncs)
     }
 
-    fn disk(&self) -> MutexGuard<'_, Disk> {
+    fn disk(&self) -> MutexGuard<'_, MemoryEngineState> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-impl Disk {
+impl MemoryEngineState {
     fn accepts(&self, operation: &'static str) -> Result<(), StoreError> {
         let kind = match self.refusal {
             None => return Ok(()),
-            Some(Refusal::DiskFull) => io::ErrorKind::StorageFull,
-            Some(Refusal::IoError) => io::ErrorKind::Other,
+            Some(WriteFault::DiskFull) => io::ErrorKind::StorageFull,
+            Some(WriteFault::IoError) => io::ErrorKind::Other,
         };
         Err(StoreError::io(operation, Path::new("memory"))(kind.into()))
     }
@@ -168,8 +168,8 @@ impl Disk {
     }
 }
 
-impl Engine for MemoryEngine {
-    fn write(&self, batch: Batch, durability: Durability) -> Result<(), StoreError> {
+impl KvEngine for MemoryEngine {
+    fn write(&self, batch: WriteBatch, durability: Durability) -> Result<(), StoreError> {
         let mut disk = self.disk();
         disk.accepts("write")?;
         disk.batches += 1;
@@ -189,7 +189,7 @@ impl Engine for MemoryEngine {
         Ok(self.disk().current.get(key).cloned())
     }
 
-    fn scan(&self, from: &[u8], to: &[u8], visit: Visit<'_>) -> Result<(), StoreError> {
+    fn scan(&self, from: &[u8], to: &[u8], visit: ScanVisitor<'_>) -> Result<(), StoreError> {
         if from >= to {
             return Ok(());
         }
@@ -209,7 +209,7 @@ impl Engine for MemoryEngine {
     }
 }
 
-fn apply(map: &mut Map, batch: &Batch) {
+fn apply(map: &mut ByteMap, batch: &WriteBatch) {
     for (from, to) in &batch.ranges {
         map.retain(|key, _| !(from <= key && key < to));
     }

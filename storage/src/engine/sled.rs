@@ -3,15 +3,15 @@
 //! This module works around two weaknesses of sled. Its flush uses `sync_file_range` on Linux, which leaves the data in
 //! the disk's volatile cache. So each flush is followed by `fdatasync` on another handle of the same file. And sled
 //! treats a damaged byte in its file as the end of the file, and silently drops all data after it. So each sync has a
-//! number, which is stored in the database and in its [mark](super::mark).
+//! number, which is stored in the database and in its [marker](super::sync_marker).
 
 use std::fs::File;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use super::mark::Mark;
-use crate::engine::{Batch, Durability, Engine, Visit};
+use super::sync_marker::SyncMarker;
+use crate::engine::{Durability, KvEngine, ScanVisitor, WriteBatch};
 use crate::error::StoreError;
 use crate::format::sync_directory;
 
@@ -25,7 +25,7 @@ pub struct SledEngine {
     db: sled::Db,
     file: File,
     /// The lock is held during a sync, so that both stored numbers only grow.
-    mark: Mutex<Mark>,
+    mark: Mutex<SyncMarker>,
     path: PathBuf,
     /// Keeps the data directory locked for as long as the database is open.
     _lock: Arc<File>,
@@ -55,7 +55,7 @@ impl SledEngine {
                 .map_err(|_| StoreError::corrupt("database", format!("{}: sync number", path.display())))?,
         };
         let file = File::open(&file_path).map_err(StoreError::io("open", &file_path))?;
-        let mut mark = Mark::open(path)?;
+        let mut mark = SyncMarker::open(path)?;
         mark.check(syncs)?;
         db.flush().map_err(failed)?;
         file.sync_data().map_err(StoreError::io("sync", path))?;
@@ -81,8 +81,8 @@ impl SledEngine {
     }
 }
 
-impl Engine for SledEngine {
-    fn write(&self, batch: Batch, durability: Durability) -> Result<(), StoreError> {
+impl KvEngine for SledEngine {
+    fn write(&self, batch: WriteBatch, durability: Durability) -> Result<(), StoreError> {
         let failed = |e| failure("write to the database", &self.path, e);
         let mut changes = sled::Batch::default();
         for (from, to) in batch.ranges {
@@ -111,7 +111,7 @@ impl Engine for SledEngine {
         Ok(value.map(|v| v.to_vec()))
     }
 
-    fn scan(&self, from: &[u8], to: &[u8], visit: Visit<'_>) -> Result<(), StoreError> {
+    fn scan(&self, from: &[u8], to: &[u8], visit: ScanVisitor<'_>) -> Result<(), StoreError> {
         for pair in self.db.range(from..to) {
             let (key, value) = pair.map_err(|e| failure("read the database", &self.path, e))?;
             if !visit(&key, &value)? {

@@ -9,26 +9,26 @@ use tokio::sync::oneshot;
 
 use crate::RaftConfig;
 use crate::codec;
-use crate::engine::{Batch, Durability, Engine, Pair};
+use crate::engine::{Durability, KeyValue, KvEngine, WriteBatch};
 use crate::error::StoreError;
 use crate::log::layout::{self, entry_key};
-use crate::log::log_cache::Shared;
-use crate::planted::{self, Plant};
+use crate::log::log_cache::SharedLog;
+use crate::planted::{self, StorageBug};
 
 /// How many keys of purged entries one batch deletes. The limit keeps a long purge from delaying writes.
-const PURGE_KEYS: usize = 256;
+const PURGE_BATCH_SIZE: usize = 256;
 
-pub(crate) type Done = oneshot::Sender<Result<(), StoreError>>;
+pub(crate) type CompletionSender = oneshot::Sender<Result<(), StoreError>>;
 
 /// An encoded write.
-pub(crate) enum Operation<C: RaftConfig> {
+pub(crate) enum LogOperation<C: RaftConfig> {
     Vote {
         bytes: Vec<u8>,
-        done: Done,
+        done: CompletionSender,
     },
     /// `last` is the last entry of the log after this write.
     Append {
-        pairs: Vec<Pair>,
+        pairs: Vec<KeyValue>,
         bytes: usize,
         last: Option<LogId<u64>>,
         callback: Option<LogFlushed<C>>,
@@ -37,7 +37,7 @@ pub(crate) enum Operation<C: RaftConfig> {
     Truncate {
         from: u64,
         before: Option<LogId<u64>>,
-        done: Done,
+        done: CompletionSender,
     },
     Purge {
         upto: LogId<u64>,
@@ -45,7 +45,7 @@ pub(crate) enum Operation<C: RaftConfig> {
     },
 }
 
-impl<C: RaftConfig> Operation<C> {
+impl<C: RaftConfig> LogOperation<C> {
     pub(crate) fn size(&self) -> usize {
         match self {
             Self::Append { bytes, .. } => *bytes,
@@ -55,12 +55,12 @@ impl<C: RaftConfig> Operation<C> {
     }
 }
 
-enum Acknowledgement<C: RaftConfig> {
-    Done(Done),
+enum WriteAck<C: RaftConfig> {
+    Done(CompletionSender),
     Flushed(LogFlushed<C>),
 }
 
-impl<C: RaftConfig> Acknowledgement<C> {
+impl<C: RaftConfig> WriteAck<C> {
     fn send(self, result: Result<(), String>) {
         match self {
             Self::Done(done) => {
@@ -73,9 +73,9 @@ impl<C: RaftConfig> Acknowledgement<C> {
 }
 
 /// A batch, and what it changes once it is written.
-pub(crate) struct Write<C: RaftConfig> {
-    batch: Batch,
-    waiting: Vec<Acknowledgement<C>>,
+pub(crate) struct PreparedWrite<C: RaftConfig> {
+    batch: WriteBatch,
+    waiting: Vec<WriteAck<C>>,
     /// The index after the last entry in the engine after this batch, if the batch changes it.
     written: Option<u64>,
     /// The last durable entry after this batch.
@@ -83,21 +83,21 @@ pub(crate) struct Write<C: RaftConfig> {
     durability: Durability,
 }
 
-impl<C: RaftConfig> Write<C> {
+impl<C: RaftConfig> PreparedWrite<C> {
     fn after(last: Option<LogId<u64>>) -> Self {
-        let batch = Batch::default();
+        let batch = WriteBatch::default();
         let waiting = Vec::new();
         Self { batch, waiting, written: None, last, durability: Durability::Buffered }
     }
 
-    fn acknowledge(&mut self, acknowledgement: Acknowledgement<C>) {
+    fn acknowledge(&mut self, acknowledgement: WriteAck<C>) {
         self.durability = Durability::Synced;
         self.waiting.push(acknowledgement);
     }
 }
 
 pub(crate) struct BatchWriter<C: RaftConfig> {
-    shared: Arc<Shared<C>>,
+    shared: Arc<SharedLog<C>>,
     /// Entries up to this index are purged, but may still have keys in the engine.
     purging: Option<u64>,
     /// The last durable entry after all batches so far.
@@ -105,7 +105,7 @@ pub(crate) struct BatchWriter<C: RaftConfig> {
 }
 
 impl<C: RaftConfig> BatchWriter<C> {
-    pub(crate) fn new(shared: Arc<Shared<C>>) -> Self {
+    pub(crate) fn new(shared: Arc<SharedLog<C>>) -> Self {
         let (purging, last) = {
             let cache = shared.cache();
             (cache.purged.map(|id| id.index), cache.last)
@@ -118,7 +118,7 @@ impl<C: RaftConfig> BatchWriter<C> {
     }
 
     /// Writes operations and acknowledges each of them.
-    pub(crate) fn commit(&mut self, operations: Vec<Operation<C>>) {
+    pub(crate) fn commit(&mut self, operations: Vec<LogOperation<C>>) {
         for mut write in self.prepare(operations) {
             let result = self.write(&mut write, None);
             self.finish(write, result);
@@ -127,36 +127,36 @@ impl<C: RaftConfig> BatchWriter<C> {
 
     /// Combines operations into one batch. A truncation starts a new batch, since the range that it deletes must be in
     /// the engine before.
-    pub(crate) fn prepare(&mut self, operations: Vec<Operation<C>>) -> Vec<Write<C>> {
+    pub(crate) fn prepare(&mut self, operations: Vec<LogOperation<C>>) -> Vec<PreparedWrite<C>> {
         let mut writes = Vec::new();
-        let mut write = Write::after(self.last);
+        let mut write = PreparedWrite::after(self.last);
         for operation in operations {
             match operation {
-                Operation::Vote { bytes, done } => {
+                LogOperation::Vote { bytes, done } => {
                     write.batch.put(layout::VOTE_KEY, bytes);
-                    let acknowledgement = Acknowledgement::Done(done);
-                    if planted::on(Plant::SkipVoteFlush) {
+                    let acknowledgement = WriteAck::Done(done);
+                    if planted::on(StorageBug::SkipVoteFlush) {
                         acknowledgement.send(Ok(()));
                     } else {
                         write.acknowledge(acknowledgement);
                     }
                 }
-                Operation::Append { pairs, last, callback, .. } => {
+                LogOperation::Append { pairs, last, callback, .. } => {
                     write.batch.changes.extend(pairs.into_iter().map(|(key, value)| (key, Some(value))));
                     write.durability = Durability::Synced;
                     if let Some(callback) = callback {
-                        write.acknowledge(Acknowledgement::Flushed(callback));
+                        write.acknowledge(WriteAck::Flushed(callback));
                     }
                     write.written = last.map(|last| last.index + 1);
                     write.last = last;
                 }
-                Operation::Truncate { from, before, done } => {
-                    writes.push(std::mem::replace(&mut write, Write::after(before)));
+                LogOperation::Truncate { from, before, done } => {
+                    writes.push(std::mem::replace(&mut write, PreparedWrite::after(before)));
                     write.batch.delete_range(entry_key(from, 0), layout::ENTRIES_END);
-                    write.acknowledge(Acknowledgement::Done(done));
+                    write.acknowledge(WriteAck::Done(done));
                     write.written = Some(from);
                 }
-                Operation::Purge { upto, bytes } => {
+                LogOperation::Purge { upto, bytes } => {
                     write.batch.put(layout::PURGED_KEY, bytes);
                     self.purging = Some(upto.index);
                     if write.last.is_none_or(|last| last.index < upto.index) {
@@ -171,7 +171,11 @@ impl<C: RaftConfig> BatchWriter<C> {
     }
 
     /// Writes a batch: with the given durability, or durably if a caller waits for it.
-    pub(crate) fn write(&self, write: &mut Write<C>, durability: Option<Durability>) -> Result<(), String> {
+    pub(crate) fn write(
+        &self,
+        write: &mut PreparedWrite<C>,
+        durability: Option<Durability>,
+    ) -> Result<(), String> {
         self.add_commit_position(write)?;
         if write.batch.is_empty() && write.durability == Durability::Buffered {
             // A success would also report the entries of all earlier batches as durable.
@@ -190,7 +194,7 @@ impl<C: RaftConfig> BatchWriter<C> {
     }
 
     /// Reports the outcome of a batch.
-    pub(crate) fn finish(&self, write: Write<C>, result: Result<(), String>) {
+    pub(crate) fn finish(&self, write: PreparedWrite<C>, result: Result<(), String>) {
         if result.is_ok() {
             if let Some(next) = write.written {
                 let mut cache = self.shared.cache();
@@ -208,7 +212,7 @@ impl<C: RaftConfig> BatchWriter<C> {
 
     /// Adds the commit position to a batch, if it is newer than the one in the engine. It never exceeds the entries in
     /// the engine.
-    fn add_commit_position(&self, write: &mut Write<C>) -> Result<(), String> {
+    fn add_commit_position(&self, write: &mut PreparedWrite<C>) -> Result<(), String> {
         let committed = {
             let mut cache = self.shared.cache();
             if !cache.committed_is_new {
@@ -219,7 +223,7 @@ impl<C: RaftConfig> BatchWriter<C> {
         };
         match committed {
             Some(id) => {
-                let bytes = codec::encode(layout::COMMITTED, &id).map_err(|e| e.to_string())?;
+                let bytes = codec::encode(layout::COMMITTED_KIND, &id).map_err(|e| e.to_string())?;
                 write.batch.put(layout::COMMITTED_KEY, bytes);
             }
             None => write.batch.delete(layout::COMMITTED_KEY.to_vec()),
@@ -230,10 +234,10 @@ impl<C: RaftConfig> BatchWriter<C> {
     /// Deletes some keys of purged entries, the oldest first. The purge record is already in the engine.
     pub(crate) fn purge_some(&mut self) {
         let Some(upto) = self.purging else { return };
-        let mut batch = Batch::default();
+        let mut batch = WriteBatch::default();
         let scanned = self.shared.engine.scan(&entry_key(0, 0), &entry_key(upto + 1, 0), &mut |key, _| {
             batch.delete(key.to_vec());
-            Ok(batch.changes.len() < PURGE_KEYS)
+            Ok(batch.changes.len() < PURGE_BATCH_SIZE)
         });
         let result = match scanned {
             Err(error) => Err(self.fail(&error)),
@@ -248,11 +252,14 @@ impl<C: RaftConfig> BatchWriter<C> {
         }
     }
 
-    fn write_batch(&self, batch: Batch, durability: Durability) -> Result<(), String> {
+    fn write_batch(&self, batch: WriteBatch, durability: Durability) -> Result<(), String> {
         self.engine_result(|engine| engine.write(batch, durability))
     }
 
-    fn engine_result(&self, work: impl FnOnce(&dyn Engine) -> Result<(), StoreError>) -> Result<(), String> {
+    fn engine_result(
+        &self,
+        work: impl FnOnce(&dyn KvEngine) -> Result<(), StoreError>,
+    ) -> Result<(), String> {
         self.earlier_failure()?;
         work(&*self.shared.engine).map_err(|error| self.fail(&error))
     }

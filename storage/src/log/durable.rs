@@ -9,7 +9,7 @@ use crate::error::StoreError;
 
 /// The present end of the log, and how much of it is durable.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Progress {
+pub(crate) struct LogProgress {
     /// The last readable entry.
     pub(crate) appended: Option<LogId<u64>>,
     /// The last durable entry, or the last purged one. A purged entry is in a snapshot, or in one that is being stored;
@@ -21,10 +21,10 @@ pub(crate) struct Progress {
 
 /// Follows how far the log is durable.
 #[derive(Debug, Clone)]
-pub struct Durable(watch::Receiver<Progress>);
+pub struct DurabilityWatch(watch::Receiver<LogProgress>);
 
-impl Durable {
-    pub(crate) fn new(progress: watch::Receiver<Progress>) -> Self {
+impl DurabilityWatch {
+    pub(crate) fn new(progress: watch::Receiver<LogProgress>) -> Self {
         Self(progress)
     }
 
@@ -53,7 +53,7 @@ impl Durable {
     /// [`StoreError::Stopped`] if the log can no longer be written.
     pub async fn reach(&mut self, entry: LogId<u64>) -> Result<(), StoreError> {
         let ended = |_| StoreError::Stopped("the log writer has ended".into());
-        let reached = |now: &Progress| {
+        let reached = |now: &LogProgress| {
             now.failure.is_some() || now.durable >= Some(entry) || now.appended < Some(entry)
         };
         let now = self.0.wait_for(reached).await.map_err(ended)?;

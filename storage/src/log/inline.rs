@@ -8,27 +8,27 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 
 use crate::RaftConfig;
 use crate::engine::Durability;
-use crate::log::batch_writer::{BatchWriter, Operation};
-use crate::planted::{self, Plant};
+use crate::log::batch_writer::{BatchWriter, LogOperation};
+use crate::planted::{self, StorageBug};
 
-pub(crate) struct Inline<C: RaftConfig> {
+pub(crate) struct InlineWriter<C: RaftConfig> {
     writer: BatchWriter<C>,
-    queue: Vec<Operation<C>>,
+    queue: Vec<LogOperation<C>>,
     /// Whether a task is working on the queue.
     busy: bool,
 }
 
-fn lock<C: RaftConfig>(inline: &Mutex<Inline<C>>) -> MutexGuard<'_, Inline<C>> {
+fn lock<C: RaftConfig>(inline: &Mutex<InlineWriter<C>>) -> MutexGuard<'_, InlineWriter<C>> {
     inline.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-impl<C: RaftConfig> Inline<C> {
+impl<C: RaftConfig> InlineWriter<C> {
     pub(crate) fn new(writer: BatchWriter<C>) -> Self {
         Self { writer, queue: Vec::new(), busy: false }
     }
 
     /// Executes an operation, or queues it.
-    pub(crate) fn submit(inline: &Arc<Mutex<Self>>, operation: Operation<C>) {
+    pub(crate) fn submit(inline: &Arc<Mutex<Self>>, operation: LogOperation<C>) {
         let mut this = lock(inline);
         this.queue.push(operation);
         if this.busy {
@@ -67,7 +67,7 @@ impl<C: RaftConfig> Inline<C> {
                     .map(|write| this.writer.write(write, Some(Durability::Buffered)))
                     .collect();
                 let mut writes: Vec<_> = writes.into_iter().zip(written).collect();
-                if planted::on(Plant::AckBeforeFlush) {
+                if planted::on(StorageBug::AckBeforeFlush) {
                     writes.drain(..).for_each(|(write, written)| this.writer.finish(write, written));
                 }
                 (writes, this.writer.latency())

@@ -12,14 +12,14 @@
 use openraft::Entry;
 
 use crate::RaftConfig;
-use crate::codec::{self, Kind};
-use crate::engine::{Engine, MAX_VALUE, Pair};
+use crate::codec::{self, PayloadKind};
+use crate::engine::{KeyValue, KvEngine, MAX_VALUE_BYTES};
 use crate::error::StoreError;
 
-pub(crate) const ENTRY: Kind = Kind::new(1, 1);
-pub(crate) const VOTE: Kind = Kind::new(2, 1);
-pub(crate) const PURGED: Kind = Kind::new(3, 1);
-pub(crate) const COMMITTED: Kind = Kind::new(4, 1);
+pub(crate) const ENTRY_KIND: PayloadKind = PayloadKind::new(1, 1);
+pub(crate) const VOTE_KIND: PayloadKind = PayloadKind::new(2, 1);
+pub(crate) const PURGED_KIND: PayloadKind = PayloadKind::new(3, 1);
+pub(crate) const COMMITTED_KIND: PayloadKind = PayloadKind::new(4, 1);
 
 pub(crate) const VOTE_KEY: &[u8] = b"V";
 pub(crate) const PURGED_KEY: &[u8] = b"P";
@@ -46,27 +46,27 @@ fn parse_key(key: &[u8]) -> Option<(u64, u16)> {
 }
 
 /// Encodes an entry as keys and values. Returns them with the size in bytes.
-pub(crate) fn encode_entry<C: RaftConfig>(entry: &Entry<C>) -> Result<(Vec<Pair>, usize), StoreError> {
+pub(crate) fn encode_entry<C: RaftConfig>(entry: &Entry<C>) -> Result<(Vec<KeyValue>, usize), StoreError> {
     let index = entry.log_id.index;
-    let bytes = codec::encode(ENTRY, entry)
+    let bytes = codec::encode(ENTRY_KIND, entry)
         .map_err(|e| StoreError::Refused(format!("log entry {index} cannot be stored: {e}")))?;
     let size = bytes.len();
-    if size <= MAX_VALUE {
+    if size <= MAX_VALUE_BYTES {
         return Ok((vec![(entry_key(index, 0), bytes)], size));
     }
-    let parts = (0_u16..).zip(bytes.chunks(MAX_VALUE));
+    let parts = (0_u16..).zip(bytes.chunks(MAX_VALUE_BYTES));
     Ok((parts.map(|(part, chunk)| (entry_key(index, part), chunk.to_vec())).collect(), size))
 }
 
 /// Joins the parts that a scan visits to whole entries, in order and without a gap.
-struct Assembly {
+struct EntryAssembler {
     /// The index of the present entry, with its bytes and number of parts so far.
     next: u64,
     parts: u16,
     bytes: Vec<u8>,
 }
 
-impl Assembly {
+impl EntryAssembler {
     /// Adds one part. Returns the former entry if this part starts a new one.
     fn take(&mut self, key: &[u8], value: &[u8]) -> Result<Option<(u64, Vec<u8>)>, StoreError> {
         let (index, part) =
@@ -96,12 +96,12 @@ impl Assembly {
 /// Visits the encoded entries in `start..end` until `visit` returns `false`. They must begin at `start` and have no
 /// gap. Returns the index after the last visited entry.
 pub(crate) fn scan_entries(
-    engine: &dyn Engine,
+    engine: &dyn KvEngine,
     start: u64,
     end: u64,
     mut visit: impl FnMut(u64, &[u8]) -> Result<bool, StoreError>,
 ) -> Result<u64, StoreError> {
-    let mut assembly = Assembly { next: start, parts: 0, bytes: Vec::new() };
+    let mut assembly = EntryAssembler { next: start, parts: 0, bytes: Vec::new() };
     let mut more = true;
     engine.scan(&entry_key(start, 0), &entry_key(end, 0), &mut |key, value| {
         if let Some((index, bytes)) = assembly.take(key, value)? {
@@ -121,8 +121,8 @@ pub(crate) fn scan_entries(
 
 /// Decodes an entry, and checks that its index is that of its key.
 pub(crate) fn decode_entry<C: RaftConfig>(index: u64, bytes: &[u8]) -> Result<Entry<C>, StoreError> {
-    let entry: Entry<C> =
-        codec::decode(ENTRY, bytes).map_err(|e| StoreError::corrupt("log", format!("entry {index}: {e}")))?;
+    let entry: Entry<C> = codec::decode(ENTRY_KIND, bytes)
+        .map_err(|e| StoreError::corrupt("log", format!("entry {index}: {e}")))?;
     if entry.log_id.index == index {
         Ok(entry)
     } else {
@@ -132,9 +132,9 @@ pub(crate) fn decode_entry<C: RaftConfig>(index: u64, bytes: &[u8]) -> Result<En
 
 /// Reads the vote, the purge record or the commit record.
 pub(crate) fn read_record<T: serde::de::DeserializeOwned>(
-    engine: &dyn Engine,
+    engine: &dyn KvEngine,
     what: &'static str,
-    kind: Kind,
+    kind: PayloadKind,
     key: &[u8],
 ) -> Result<Option<T>, StoreError> {
     engine

@@ -11,16 +11,16 @@ use openraft::{Entry, EntryPayload, LogId, Vote};
 use tokio::sync::watch;
 
 use crate::RaftConfig;
-use crate::engine::Engine;
+use crate::engine::KvEngine;
 use crate::error::StoreError;
-use crate::log::durable::Progress;
+use crate::log::durable::LogProgress;
 use crate::log::layout::{self, decode_entry, scan_entries};
-use crate::planted::{self, Plant};
+use crate::planted::{self, StorageBug};
 
 /// The encoded size above which the oldest entries leave the memory.
-const KEEP_BYTES: usize = 4 << 20;
+const MAX_CACHED_BYTES: usize = 4 << 20;
 /// The most entries in memory.
-const KEEP_ENTRIES: usize = 8192;
+const MAX_CACHED_ENTRIES: usize = 8192;
 
 pub(crate) struct LogCache<C: RaftConfig> {
     /// The node to which this log belongs, once it is known.
@@ -44,23 +44,23 @@ pub(crate) struct LogCache<C: RaftConfig> {
 }
 
 /// The state that the log store, its readers and its writer share.
-pub(crate) struct Shared<C: RaftConfig> {
-    pub(crate) engine: Arc<dyn Engine>,
+pub(crate) struct SharedLog<C: RaftConfig> {
+    pub(crate) engine: Arc<dyn KvEngine>,
     /// Reports how far the log is durable.
-    pub(crate) progress: watch::Sender<Progress>,
+    pub(crate) progress: watch::Sender<LogProgress>,
     cache: Mutex<LogCache<C>>,
 }
 
-impl<C: RaftConfig> Shared<C> {
+impl<C: RaftConfig> SharedLog<C> {
     /// Reads the log's bounds from the engine, and checks that every entry is intact and none is missing.
-    pub(crate) fn open(engine: Arc<dyn Engine>) -> Result<Self, StoreError> {
+    pub(crate) fn open(engine: Arc<dyn KvEngine>) -> Result<Self, StoreError> {
         // A killed process may have left unsynced data. This process could read that data and then lose it in a power
         // failure, so it syncs first.
         engine.sync()?;
         let read = |what, kind, key| layout::read_record(&*engine, what, kind, key);
-        let purged: Option<LogId<u64>> = read("purge record", layout::PURGED, layout::PURGED_KEY)?;
-        let committed = read("commit record", layout::COMMITTED, layout::COMMITTED_KEY)?;
-        let vote = layout::read_record(&*engine, "vote", layout::VOTE, layout::VOTE_KEY)?;
+        let purged: Option<LogId<u64>> = read("purge record", layout::PURGED_KIND, layout::PURGED_KEY)?;
+        let committed = read("commit record", layout::COMMITTED_KIND, layout::COMMITTED_KEY)?;
+        let vote = layout::read_record(&*engine, "vote", layout::VOTE_KIND, layout::VOTE_KEY)?;
         let first = purged.map_or(0, |id| id.index + 1);
         let mut last = purged;
         let mut before_last = purged;
@@ -68,11 +68,11 @@ impl<C: RaftConfig> Shared<C> {
             before_last = last.replace(decode_entry::<C>(index, bytes)?.log_id);
             Ok(true)
         })?;
-        if planted::on(Plant::LoseLogTail) && written > first {
+        if planted::on(StorageBug::LoseLogTail) && written > first {
             last = before_last;
             written -= 1;
         }
-        let (progress, _) = watch::channel(Progress { appended: last, durable: last, failure: None });
+        let (progress, _) = watch::channel(LogProgress { appended: last, durable: last, failure: None });
         let cache = LogCache {
             owner: None,
             vote,
@@ -207,7 +207,7 @@ impl<C: RaftConfig> LogCache<C> {
 
     /// Removes the oldest entries from memory while there are too many. An entry stays until the engine has it.
     pub(crate) fn evict(&mut self) {
-        while self.bytes > KEEP_BYTES || self.entries.len() > KEEP_ENTRIES {
+        while self.bytes > MAX_CACHED_BYTES || self.entries.len() > MAX_CACHED_ENTRIES {
             match self.entries.front() {
                 Some((entry, size)) if entry.log_id.index < self.written => {
                     self.bytes = self.bytes.saturating_sub(*size);

@@ -11,22 +11,22 @@ use std::thread::JoinHandle;
 
 use crate::RaftConfig;
 use crate::error::StoreError;
-use crate::log::batch_writer::{BatchWriter, Operation};
-use crate::log::inline::Inline;
-use crate::log::log_cache::Shared;
+use crate::log::batch_writer::{BatchWriter, LogOperation};
+use crate::log::inline::InlineWriter;
+use crate::log::log_cache::SharedLog;
 
 /// The most operations in one batch.
-const BATCH_OPERATIONS: usize = 512;
+const MAX_BATCH_OPERATIONS: usize = 512;
 /// The size at which a batch accepts no more operations.
-const BATCH_BYTES: usize = 1 << 20;
+const MAX_BATCH_BYTES: usize = 1 << 20;
 
-pub(crate) enum Writer<C: RaftConfig> {
-    Thread { queue: Option<Sender<Operation<C>>>, thread: Option<JoinHandle<()>> },
-    Inline(Arc<Mutex<Inline<C>>>),
+pub(crate) enum LogWriter<C: RaftConfig> {
+    Thread { queue: Option<Sender<LogOperation<C>>>, thread: Option<JoinHandle<()>> },
+    Inline(Arc<Mutex<InlineWriter<C>>>),
 }
 
-impl<C: RaftConfig> Writer<C> {
-    pub(crate) fn thread(shared: Arc<Shared<C>>) -> Result<Self, StoreError> {
+impl<C: RaftConfig> LogWriter<C> {
+    pub(crate) fn thread(shared: Arc<SharedLog<C>>) -> Result<Self, StoreError> {
         let (queue, operations) = channel();
         let thread = std::thread::Builder::new()
             .name("raft-log".into())
@@ -35,25 +35,25 @@ impl<C: RaftConfig> Writer<C> {
         Ok(Self::Thread { queue: Some(queue), thread: Some(thread) })
     }
 
-    pub(crate) fn inline(shared: Arc<Shared<C>>) -> Self {
-        Self::Inline(Arc::new(Mutex::new(Inline::new(BatchWriter::new(shared)))))
+    pub(crate) fn inline(shared: Arc<SharedLog<C>>) -> Self {
+        Self::Inline(Arc::new(Mutex::new(InlineWriter::new(BatchWriter::new(shared)))))
     }
 
-    pub(crate) fn submit(&self, operation: Operation<C>) -> Result<(), StoreError> {
+    pub(crate) fn submit(&self, operation: LogOperation<C>) -> Result<(), StoreError> {
         match self {
             Self::Thread { queue, .. } => queue
                 .as_ref()
                 .and_then(|queue| queue.send(operation).ok())
                 .ok_or_else(|| StoreError::Stopped("the log writer thread has ended".into())),
             Self::Inline(inline) => {
-                Inline::submit(inline, operation);
+                InlineWriter::submit(inline, operation);
                 Ok(())
             }
         }
     }
 }
 
-impl<C: RaftConfig> Drop for Writer<C> {
+impl<C: RaftConfig> Drop for LogWriter<C> {
     fn drop(&mut self) {
         if let Self::Thread { queue, thread } = self {
             drop(queue.take());
@@ -65,7 +65,7 @@ impl<C: RaftConfig> Drop for Writer<C> {
 }
 
 /// Processes the queue until the log is dropped.
-fn run<C: RaftConfig>(mut writer: BatchWriter<C>, queue: &Receiver<Operation<C>>) {
+fn run<C: RaftConfig>(mut writer: BatchWriter<C>, queue: &Receiver<LogOperation<C>>) {
     loop {
         let first = if writer.is_purging() {
             match queue.try_recv() {
@@ -84,7 +84,7 @@ fn run<C: RaftConfig>(mut writer: BatchWriter<C>, queue: &Receiver<Operation<C>>
         };
         let mut bytes = first.size();
         let mut operations = vec![first];
-        while operations.len() < BATCH_OPERATIONS && bytes < BATCH_BYTES {
+        while operations.len() < MAX_BATCH_OPERATIONS && bytes < MAX_BATCH_BYTES {
             let Ok(operation) = queue.try_recv() else { break };
             bytes += operation.size();
             operations.push(operation);
@@ -102,7 +102,7 @@ fn run<C: RaftConfig>(mut writer: BatchWriter<C>, queue: &Receiver<Operation<C>>
 mod tests {
     use super::*;
     use crate::codec;
-    use crate::engine::{Batch, Crash, Durability, Engine, MemoryEngine};
+    use crate::engine::{CrashMode, Durability, KvEngine, MemoryEngine, WriteBatch};
     use crate::log::layout;
     use openraft::{LogId, Vote};
     use tokio::sync::oneshot;
@@ -122,25 +122,25 @@ mod tests {
         BatchWriter::new(shared(disk))
     }
 
-    fn shared(disk: &MemoryEngine) -> Arc<Shared<Config>> {
-        Arc::new(Shared::open(Arc::new(disk.clone())).unwrap())
+    fn shared(disk: &MemoryEngine) -> Arc<SharedLog<Config>> {
+        Arc::new(SharedLog::open(Arc::new(disk.clone())).unwrap())
     }
 
-    fn vote(term: u64) -> (Operation<Config>, oneshot::Receiver<Result<(), StoreError>>) {
+    fn vote(term: u64) -> (LogOperation<Config>, oneshot::Receiver<Result<(), StoreError>>) {
         let (done, waiting) = oneshot::channel();
-        let bytes = codec::encode(layout::VOTE, &Vote::<u64>::new(term, 1)).unwrap();
-        (Operation::Vote { bytes, done }, waiting)
+        let bytes = codec::encode(layout::VOTE_KIND, &Vote::<u64>::new(term, 1)).unwrap();
+        (LogOperation::Vote { bytes, done }, waiting)
     }
 
     #[test]
     fn data_that_was_read_at_opening_is_durable_even_if_it_was_never_synced() {
         let disk = MemoryEngine::default();
-        let mut batch = Batch::default();
-        batch.put(layout::VOTE_KEY, codec::encode(layout::VOTE, &Vote::<u64>::new(5, 1)).unwrap());
-        Engine::write(&disk, batch, Durability::Buffered).unwrap();
+        let mut batch = WriteBatch::default();
+        batch.put(layout::VOTE_KEY, codec::encode(layout::VOTE_KIND, &Vote::<u64>::new(5, 1)).unwrap());
+        KvEngine::write(&disk, batch, Durability::Buffered).unwrap();
         // The process ends here, but the operating system still has its data.
         assert_eq!(shared(&disk).cache().vote, Some(Vote::new(5, 1)));
-        disk.crash(Crash::LoseUnsynced);
+        disk.crash(CrashMode::LoseUnsynced);
         assert_eq!(shared(&disk).cache().vote, Some(Vote::new(5, 1)));
     }
 
@@ -169,7 +169,7 @@ mod tests {
     #[test]
     fn keys_of_purged_entries_that_a_crash_left_are_deleted_after_reopening() {
         let disk = MemoryEngine::default();
-        let mut batch = Batch::default();
+        let mut batch = WriteBatch::default();
         for index in 0..1000 {
             let entry = openraft::Entry::<Config> {
                 log_id: LogId::new(openraft::CommittedLeaderId::new(1, 1), index),
@@ -180,8 +180,8 @@ mod tests {
             }
         }
         let purged = LogId::<u64>::new(openraft::CommittedLeaderId::new(1, 1), 899);
-        batch.put(layout::PURGED_KEY, codec::encode(layout::PURGED, &purged).unwrap());
-        Engine::write(&disk, batch, Durability::Synced).unwrap();
+        batch.put(layout::PURGED_KEY, codec::encode(layout::PURGED_KIND, &purged).unwrap());
+        KvEngine::write(&disk, batch, Durability::Synced).unwrap();
 
         let mut writer = writer(&disk);
         while writer.is_purging() {

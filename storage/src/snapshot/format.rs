@@ -8,28 +8,28 @@ use openraft::SnapshotMeta;
 use sha2::{Digest, Sha256};
 
 use crate::RaftConfig;
-use crate::codec::{self, Kind};
+use crate::codec::{self, PayloadKind};
 use crate::digest::CellsDigest;
-use crate::engine::Pair;
+use crate::engine::KeyValue;
 use crate::error::StoreError;
 use crate::snapshot::SnapshotBody;
 
-const META: Kind = Kind::new(6, 2);
-const META_WITHOUT_DIGEST: Kind = Kind::new(6, 1);
-const DIGEST: usize = 32;
-const END: u32 = u32::MAX;
-const BUFFER: usize = 256 << 10;
+const META_KIND: PayloadKind = PayloadKind::new(6, 2);
+const META_KIND_WITHOUT_DIGEST: PayloadKind = PayloadKind::new(6, 1);
+const DIGEST_LEN: usize = 32;
+const END_MARKER: u32 = u32::MAX;
+const BUFFER_BYTES: usize = 256 << 10;
 
-type Meta<C> = SnapshotMeta<u64, <C as openraft::RaftTypeConfig>::Node>;
+type SnapshotMetaOf<C> = SnapshotMeta<u64, <C as openraft::RaftTypeConfig>::Node>;
 
 pub(crate) fn write<C: RaftConfig>(
     body: &mut SnapshotBody,
-    meta: &Meta<C>,
-    cells: impl Iterator<Item = Pair>,
+    meta: &SnapshotMetaOf<C>,
+    cells: impl Iterator<Item = KeyValue>,
     machine_digest: CellsDigest,
 ) -> Result<(), StoreError> {
-    let mut output = Output { body, buffer: Vec::with_capacity(BUFFER), digest: Sha256::new() };
-    let header = codec::encode(META, meta)
+    let mut output = SnapshotWriter { body, buffer: Vec::with_capacity(BUFFER_BYTES), digest: Sha256::new() };
+    let header = codec::encode(META_KIND, meta)
         .map_err(|e| StoreError::Refused(format!("the snapshot header cannot be stored: {e}")))?;
     output.put(&length(&header)?.to_be_bytes())?;
     output.put(&header)?;
@@ -47,15 +47,15 @@ pub(crate) fn write<C: RaftConfig>(
         count += 1;
         last_key = Some(key);
     }
-    output.put(&END.to_be_bytes())?;
+    output.put(&END_MARKER.to_be_bytes())?;
     output.put(&count.to_be_bytes())?;
     output.put(&machine_digest.to_bytes())?;
     output.finish()
 }
 
 /// The content of a snapshot.
-pub(crate) struct Contents<C: RaftConfig, T> {
-    pub(crate) meta: Meta<C>,
+pub(crate) struct SnapshotContents<C: RaftConfig, T> {
+    pub(crate) meta: SnapshotMetaOf<C>,
     /// What was made of the cells.
     pub(crate) made: T,
     /// The digest of the writer's machine; absent in version 1.
@@ -66,34 +66,34 @@ pub(crate) struct Contents<C: RaftConfig, T> {
 /// snapshot is intact.
 pub(crate) fn read<C: RaftConfig, T>(
     body: &SnapshotBody,
-    make: impl FnOnce(&mut dyn Iterator<Item = Pair>) -> T,
-) -> Result<Contents<C, T>, StoreError> {
-    let mut input = Input::new(body);
+    make: impl FnOnce(&mut dyn Iterator<Item = KeyValue>) -> T,
+) -> Result<SnapshotContents<C, T>, StoreError> {
+    let mut input = SnapshotReader::new(body);
     let header = input.header()?;
     let meta = decode_meta::<C>(&header)?;
-    let mut cells = Cells::new(input);
+    let mut cells = CellReader::new(input);
     let made = make(&mut cells);
-    Ok(Contents { meta, made, digest: cells.finish(carries_digest(&header)?)? })
+    Ok(SnapshotContents { meta, made, digest: cells.finish(carries_digest(&header)?)? })
 }
 
-pub(crate) fn read_meta<C: RaftConfig>(body: &SnapshotBody) -> Result<Meta<C>, StoreError> {
-    decode_meta::<C>(&Input::new(body).header()?)
+pub(crate) fn read_meta<C: RaftConfig>(body: &SnapshotBody) -> Result<SnapshotMetaOf<C>, StoreError> {
+    decode_meta::<C>(&SnapshotReader::new(body).header()?)
 }
 
 /// Verifies the whole snapshot without keeping its content.
 pub(crate) fn verify(body: &SnapshotBody) -> Result<(), StoreError> {
-    let mut input = Input::new(body);
+    let mut input = SnapshotReader::new(body);
     let header = input.header()?;
-    Cells::new(input).finish(carries_digest(&header)?).map(drop)
+    CellReader::new(input).finish(carries_digest(&header)?).map(drop)
 }
 
 fn carries_digest(header: &[u8]) -> Result<bool, StoreError> {
     let (kind, _) = codec::open(header).map_err(|e| corrupt(&e.to_string()))?;
-    Ok(kind != META_WITHOUT_DIGEST)
+    Ok(kind != META_KIND_WITHOUT_DIGEST)
 }
 
-fn decode_meta<C: RaftConfig>(header: &[u8]) -> Result<Meta<C>, StoreError> {
-    let kind = if carries_digest(header)? { META } else { META_WITHOUT_DIGEST };
+fn decode_meta<C: RaftConfig>(header: &[u8]) -> Result<SnapshotMetaOf<C>, StoreError> {
+    let kind = if carries_digest(header)? { META_KIND } else { META_KIND_WITHOUT_DIGEST };
     codec::decode(kind, header).map_err(|e| corrupt(&e.to_string()))
 }
 
@@ -103,22 +103,22 @@ fn corrupt(place: &str) -> StoreError {
 
 fn length(bytes: &[u8]) -> Result<u32, StoreError> {
     match u32::try_from(bytes.len()) {
-        Ok(length) if length < END => Ok(length),
+        Ok(length) if length < END_MARKER => Ok(length),
         _ => Err(StoreError::Refused(format!("a snapshot cell of {} bytes", bytes.len()))),
     }
 }
 
-struct Output<'a> {
+struct SnapshotWriter<'a> {
     body: &'a mut SnapshotBody,
     buffer: Vec<u8>,
     digest: Sha256,
 }
 
-impl Output<'_> {
+impl SnapshotWriter<'_> {
     fn put(&mut self, bytes: &[u8]) -> Result<(), StoreError> {
         self.digest.update(bytes);
         self.buffer.extend_from_slice(bytes);
-        if self.buffer.len() < BUFFER {
+        if self.buffer.len() < BUFFER_BYTES {
             return Ok(());
         }
         let before = self.body.len();
@@ -139,7 +139,7 @@ impl Output<'_> {
     }
 }
 
-struct Input<'a> {
+struct SnapshotReader<'a> {
     body: &'a SnapshotBody,
     offset: u64,
     buffer: Vec<u8>,
@@ -147,7 +147,7 @@ struct Input<'a> {
     digest: Sha256,
 }
 
-impl<'a> Input<'a> {
+impl<'a> SnapshotReader<'a> {
     fn new(body: &'a SnapshotBody) -> Self {
         Self { body, offset: 0, buffer: Vec::new(), used: 0, digest: Sha256::new() }
     }
@@ -162,7 +162,7 @@ impl<'a> Input<'a> {
             }
             self.buffer.drain(..self.used);
             self.used = 0;
-            let more = self.body.read_at(self.offset, (size - buffered).max(BUFFER))?;
+            let more = self.body.read_at(self.offset, (size - buffered).max(BUFFER_BYTES))?;
             self.offset += more.len() as u64;
             self.buffer.extend_from_slice(&more);
         }
@@ -188,22 +188,22 @@ impl<'a> Input<'a> {
     }
 }
 
-/// The cells of a snapshot. They end at the first error, which [`Cells::finish`] returns.
-struct Cells<'a> {
-    input: Input<'a>,
+/// The cells of a snapshot. They end at the first error, which [`CellReader::finish`] returns.
+struct CellReader<'a> {
+    input: SnapshotReader<'a>,
     count: u64,
     last_key: Vec<u8>,
     end: Option<Result<(), StoreError>>,
 }
 
-impl<'a> Cells<'a> {
-    fn new(input: Input<'a>) -> Self {
+impl<'a> CellReader<'a> {
+    fn new(input: SnapshotReader<'a>) -> Self {
         Self { input, count: 0, last_key: Vec::new(), end: None }
     }
 
-    fn read(&mut self) -> Result<Option<Pair>, StoreError> {
+    fn read(&mut self) -> Result<Option<KeyValue>, StoreError> {
         let key = u32::from_be_bytes(self.input.number()?);
-        if key == END {
+        if key == END_MARKER {
             return Ok(None);
         }
         let value = u32::from_be_bytes(self.input.number()?);
@@ -223,7 +223,8 @@ impl<'a> Cells<'a> {
         let Self { mut input, count, end, .. } = self;
         end.transpose()?;
         let counted = u64::from_be_bytes(input.number()?);
-        let digest = with_digest.then(|| input.number::<DIGEST>()).transpose()?.map(CellsDigest::from_bytes);
+        let digest =
+            with_digest.then(|| input.number::<DIGEST_LEN>()).transpose()?.map(CellsDigest::from_bytes);
         let computed = input.digest.clone().finalize();
         let stored = input.raw(computed.len())?;
         if stored != computed.as_slice() {
@@ -239,10 +240,10 @@ impl<'a> Cells<'a> {
     }
 }
 
-impl Iterator for Cells<'_> {
-    type Item = Pair;
+impl Iterator for CellReader<'_> {
+    type Item = KeyValue;
 
-    fn next(&mut self) -> Option<Pair> {
+    fn next(&mut self) -> Option<KeyValue> {
         if self.end.is_some() {
             return None;
         }

@@ -12,10 +12,10 @@ use openraft::LogId;
 use crate::RaftConfig;
 use crate::error::StoreError;
 use crate::format::sync_directory;
-use crate::snapshot::{Arriving, SnapshotBody, Source, format};
+use crate::snapshot::{PartialSnapshot, SnapshotBody, SnapshotSource, format};
 
-const KEPT: &str = "snapshot";
-const UNFINISHED: &str = "part";
+const SNAPSHOT_EXTENSION: &str = "snapshot";
+const PARTIAL_EXTENSION: &str = "part";
 
 /// The snapshots of a member in memory. They survive a simulated crash, as a synced and renamed file does.
 #[cfg(feature = "testing")]
@@ -67,7 +67,7 @@ impl SnapshotStore {
     /// Opens the directory and deletes unfinished snapshots from before a crash.
     pub(crate) fn directory(path: &Path) -> Result<Self, StoreError> {
         std::fs::create_dir_all(path).map_err(StoreError::io("create", path))?;
-        for file in list(path, UNFINISHED)? {
+        for file in list(path, PARTIAL_EXTENSION)? {
             std::fs::remove_file(&file).map_err(StoreError::io("remove", &file))?;
         }
         sync_directory(path)?;
@@ -93,17 +93,17 @@ impl SnapshotStore {
         match &self.place {
             SnapshotLocation::Directory(path) => {
                 let number = self.started.fetch_add(1, Ordering::Relaxed);
-                let path = path.join(format!("{number}.{UNFINISHED}"));
+                let path = path.join(format!("{number}.{PARTIAL_EXTENSION}"));
                 let file = std::fs::OpenOptions::new()
                     .read(true)
                     .write(true)
                     .create_new(true)
                     .open(&path)
                     .map_err(StoreError::io("create", &path))?;
-                Ok(SnapshotBody(Source::Arriving(Arriving { file, path, length: 0 })))
+                Ok(SnapshotBody(SnapshotSource::Partial(PartialSnapshot { file, path, length: 0 })))
             }
             #[cfg(feature = "testing")]
-            SnapshotLocation::Memory(_) => Ok(SnapshotBody(Source::ArrivingInMemory(Vec::new()))),
+            SnapshotLocation::Memory(_) => Ok(SnapshotBody(SnapshotSource::PartialInMemory(Vec::new()))),
         }
     }
 
@@ -111,7 +111,7 @@ impl SnapshotStore {
         match &self.place {
             #[cfg(feature = "testing")]
             SnapshotLocation::Memory(snapshots) => {
-                Ok(snapshots.slot().clone().map(|bytes| SnapshotBody(Source::KeptInMemory(bytes))))
+                Ok(snapshots.slot().clone().map(|bytes| SnapshotBody(SnapshotSource::StoredInMemory(bytes))))
             }
             SnapshotLocation::Directory(path) => loop {
                 match newest_in::<C>(path) {
@@ -139,9 +139,11 @@ impl SnapshotStore {
             #[cfg(feature = "testing")]
             SnapshotLocation::Memory(snapshots) => {
                 let bytes = match body.0 {
-                    Source::KeptInMemory(bytes) => bytes,
-                    Source::ArrivingInMemory(bytes) => Arc::new(bytes),
-                    Source::Kept { .. } | Source::Arriving(_) => Arc::new(body.read_at(0, usize::MAX)?),
+                    SnapshotSource::StoredInMemory(bytes) => bytes,
+                    SnapshotSource::PartialInMemory(bytes) => Arc::new(bytes),
+                    SnapshotSource::Stored { .. } | SnapshotSource::Partial(_) => {
+                        Arc::new(body.read_at(0, usize::MAX)?)
+                    }
                 };
                 *snapshots.slot() = Some(bytes);
                 Ok(())
@@ -149,15 +151,15 @@ impl SnapshotStore {
             SnapshotLocation::Directory(path) => {
                 let arriving = self.arriving(body)?;
                 let name = last.map_or_else(
-                    || format!("empty.{KEPT}"),
-                    |id| format!("{:020}-{:020}.{KEPT}", id.index, id.leader_id.term),
+                    || format!("empty.{SNAPSHOT_EXTENSION}"),
+                    |id| format!("{:020}-{:020}.{SNAPSHOT_EXTENSION}", id.index, id.leader_id.term),
                 );
                 let kept = path.join(name);
                 arriving.file.sync_all().map_err(StoreError::io("sync the snapshot", &arriving.path))?;
                 std::fs::rename(&arriving.path, &kept)
                     .map_err(StoreError::io("rename the snapshot to", &kept))?;
                 sync_directory(path)?;
-                for old in list(path, KEPT)?.into_iter().filter(|file| *file != kept) {
+                for old in list(path, SNAPSHOT_EXTENSION)?.into_iter().filter(|file| *file != kept) {
                     std::fs::remove_file(&old).map_err(StoreError::io("remove", &old))?;
                 }
                 Ok(())
@@ -166,18 +168,18 @@ impl SnapshotStore {
     }
 
     /// Returns the snapshot as an unfinished file in this directory. Copies it if necessary.
-    fn arriving(&self, body: SnapshotBody) -> Result<Arriving, StoreError> {
-        const PIECE: usize = 1 << 20;
-        if let Source::Arriving(arriving) = body.0 {
+    fn arriving(&self, body: SnapshotBody) -> Result<PartialSnapshot, StoreError> {
+        const CHUNK_BYTES: usize = 1 << 20;
+        if let SnapshotSource::Partial(arriving) = body.0 {
             return Ok(arriving);
         }
         let mut copy = self.begin()?;
         while copy.len() < body.len() {
-            let bytes = body.read_at(copy.len(), PIECE)?;
+            let bytes = body.read_at(copy.len(), CHUNK_BYTES)?;
             copy.append(copy.len(), &bytes)?;
         }
         match copy.0 {
-            Source::Arriving(arriving) => Ok(arriving),
+            SnapshotSource::Partial(arriving) => Ok(arriving),
             _ => Err(StoreError::Refused("the snapshot belongs to another store".into())),
         }
     }
@@ -185,7 +187,7 @@ impl SnapshotStore {
 
 fn newest_in<C: RaftConfig>(directory: &Path) -> Result<Option<SnapshotBody>, StoreError> {
     let mut newest: Option<(Option<LogId<u64>>, SnapshotBody)> = None;
-    for file in list(directory, KEPT)? {
+    for file in list(directory, SNAPSHOT_EXTENSION)? {
         let body = SnapshotBody::kept(file)?;
         let last = format::read_meta::<C>(&body)?.last_log_id;
         if newest.as_ref().is_none_or(|(newest, _)| *newest < last) {

@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use super::Store;
+use super::RaftStore;
 use crate::RaftConfig;
-use crate::engine::{Crash, MemoryEngine};
+use crate::engine::{CrashMode, MemoryEngine};
 use crate::error::StoreError;
-use crate::format::Format;
+use crate::format::StorageFormat;
 use crate::log::LogStore;
-use crate::machine::Machine;
 use crate::snapshot::{MemorySnapshots, SnapshotStore};
+use crate::state_machine::StateMachine;
 
 /// A member's disk in memory. Clones share it. Drop the node before its disk crashes.
 #[derive(Debug, Clone, Default)]
@@ -36,15 +36,15 @@ impl MemoryDisk {
     }
 
     /// Simulates the end of the process that used the disk.
-    pub fn crash(&self, crash: Crash) {
+    pub fn crash(&self, crash: CrashMode) {
         self.raft.crash(crash);
     }
 }
 
-impl<C, M> Store<C, M>
+impl<C, M> RaftStore<C, M>
 where
     C: RaftConfig + openraft::RaftTypeConfig<D = M::Command, R = M::Outcome>,
-    M: Machine,
+    M: StateMachine,
 {
     /// Opens a disk in memory. It uses no other thread, so that a run can be repeated exactly.
     ///
@@ -52,6 +52,6 @@ where
     /// [`StoreError::Corrupt`] if the disk was damaged.
     pub fn memory(disk: &MemoryDisk) -> Result<Self, StoreError> {
         let log = LogStore::inline(Arc::new(disk.raft.clone()))?;
-        Self::assemble(log, SnapshotStore::memory(disk.snapshots.clone()), Arc::new(Format::memory()))
+        Self::assemble(log, SnapshotStore::memory(disk.snapshots.clone()), Arc::new(StorageFormat::memory()))
     }
 }

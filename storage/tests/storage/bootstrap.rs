@@ -2,12 +2,12 @@
 
 use openraft::storage::RaftLogStorage;
 use openraft::{BasicNode, Membership, Vote};
-use passquorum_storage::{Store, StoreError};
+use passquorum_storage::{RaftStore, StoreError};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use tempfile::TempDir;
 
-use crate::machine::{Config, Notes, SPAWNING, append, id, note, open};
+use crate::state_machine::{Config, Notes, SPAWNING, append, id, note, open};
 
 fn alone() -> Membership<u64, BasicNode> {
     let nodes = BTreeMap::from([(1, BasicNode::new("localhost:1"))]);
@@ -17,7 +17,7 @@ fn alone() -> Membership<u64, BasicNode> {
 #[expect(clippy::await_holding_lock, reason = "no other test waits until these release the lock")]
 async fn found(directory: &Path, state: Notes) -> Result<(), StoreError> {
     let _no_process_is_starting = SPAWNING.read().unwrap();
-    Store::<Config, Notes>::found(directory, 1, id(7, 40), state, alone()).await
+    RaftStore::<Config, Notes>::found(directory, 1, id(7, 40), state, alone()).await
 }
 
 fn some() -> Notes {
@@ -30,7 +30,7 @@ async fn a_new_directory_can_start_with_a_state_and_continue_after_it() {
     let data = directory.path().join("store");
     found(&data, some()).await.unwrap();
     {
-        let Store { mut log, state } = open(&data).unwrap();
+        let RaftStore { mut log, state } = open(&data).unwrap();
         assert_eq!(state.last_applied(), Some(id(7, 40)));
         let published = state.subscribe().borrow().clone();
         assert_eq!(published.machine, some());
@@ -41,7 +41,7 @@ async fn a_new_directory_can_start_with_a_state_and_continue_after_it() {
         next.log_id = id(8, 41);
         append(&mut log, vec![next]).await.unwrap();
     }
-    let Store { log, .. } = open(&data).unwrap();
+    let RaftStore { log, .. } = open(&data).unwrap();
     assert_eq!(log.last_log_id(), Some(id(8, 41)));
 }
 
@@ -51,6 +51,6 @@ async fn a_directory_with_a_member_is_not_changed() {
     found(directory.path(), some()).await.unwrap();
     let again = found(directory.path(), Notes::default()).await;
     assert!(matches!(again, Err(StoreError::Refused(_))), "{again:?}");
-    let Store { state, .. } = open(directory.path()).unwrap();
+    let RaftStore { state, .. } = open(directory.path()).unwrap();
     assert_eq!(state.subscribe().borrow().machine, some());
 }

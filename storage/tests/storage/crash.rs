@@ -5,9 +5,9 @@ use std::process::{Command, Stdio};
 
 use openraft::storage::{RaftLogStorage, RaftStateMachine};
 use openraft::{RaftLogReader, RaftSnapshotBuilder, Vote};
-use passquorum_storage::{EngineKind, Store};
+use passquorum_storage::{EngineKind, RaftStore};
 
-use crate::machine::{ENGINES, SPAWNING, append, directory_for_any_engine, id, notes, open_with};
+use crate::state_machine::{ENGINES, SPAWNING, append, directory_for_any_engine, id, notes, open_with};
 
 const DIRECTORY: &str = "PASSQUORUM_CRASH_TEST_DIRECTORY";
 const ENGINE: &str = "PASSQUORUM_CRASH_TEST_ENGINE";
@@ -20,7 +20,7 @@ async fn child_that_writes_until_it_is_killed() {
     let engine =
         ENGINES.into_iter().find(|engine| std::env::var(ENGINE) == Ok(format!("{engine:?}"))).unwrap();
     acknowledge("start", 0);
-    let Store { mut log, mut state } = open_with(directory.as_ref(), engine).unwrap();
+    let RaftStore { mut log, mut state } = open_with(directory.as_ref(), engine).unwrap();
     let mut next = log.last_log_id().map_or(0, |last| last.index + 1);
     let applied = state.last_applied().map_or(0, |last| last.index + 1);
     state.apply(log.try_get_log_entries(applied..next).await.unwrap()).await.unwrap();
@@ -110,7 +110,7 @@ async fn kill_repeatedly(choose: impl Fn(EngineKind) -> EngineKind, during_moves
         assert!(seen >= wait_for, "the child ended by itself in round {round}");
         interrupted += usize::from(is_moving());
 
-        let Store { mut log, state } = open_with(directory.path(), present()).unwrap();
+        let RaftStore { mut log, state } = open_with(directory.path(), present()).unwrap();
         assert!(!is_moving(), "a start removes what a move has left");
         assert!(log.read_vote().await.unwrap().unwrap_or_default().leader_id.term >= vote);
         let last = log.last_log_id().map(|last| last.index);

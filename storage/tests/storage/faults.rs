@@ -2,15 +2,15 @@
 
 use openraft::storage::{RaftLogStorage, RaftStateMachine};
 use openraft::{RaftLogReader, RaftSnapshotBuilder, Vote};
-use passquorum_storage::engine::{Crash, Refusal};
-use passquorum_storage::{MemoryDisk, Store, StoreError};
+use passquorum_storage::engine::{CrashMode, WriteFault};
+use passquorum_storage::{MemoryDisk, RaftStore, StoreError};
 
-use crate::machine::{Config, Notes, append, id, note, notes};
+use crate::state_machine::{Config, Notes, append, id, note, notes};
 
-type Opened = Store<Config, Notes>;
+type Opened = RaftStore<Config, Notes>;
 
 fn open(disk: &MemoryDisk) -> Opened {
-    Store::memory(disk).unwrap()
+    RaftStore::memory(disk).unwrap()
 }
 
 fn refused(disk: &MemoryDisk) -> StoreError {
@@ -21,14 +21,14 @@ fn refused(disk: &MemoryDisk) -> StoreError {
 async fn acknowledged_writes_survive_the_loss_of_all_unsynced_ones() {
     let disk = MemoryDisk::default();
     {
-        let Store { mut log, mut state } = open(&disk);
+        let RaftStore { mut log, mut state } = open(&disk);
         log.save_vote(&Vote::new(4, 2)).await.unwrap();
         append(&mut log, notes(0..20)).await.unwrap();
         log.save_committed(Some(id(1, 19))).await.unwrap();
         state.apply(notes(0..20)).await.unwrap();
     }
-    disk.crash(Crash::LoseUnsynced);
-    let Store { mut log, mut state } = open(&disk);
+    disk.crash(CrashMode::LoseUnsynced);
+    let RaftStore { mut log, mut state } = open(&disk);
     assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new(4, 2)));
     assert_eq!(log.try_get_log_entries(..).await.unwrap(), notes(0..20));
     assert_eq!(state.applied_state().await.unwrap().0, None, "openraft applies the log again");
@@ -39,7 +39,7 @@ async fn a_disk_that_lies_about_syncs_loses_acknowledged_writes() {
     let disk = MemoryDisk::default();
     disk.raft.ignore_syncs(true);
     append(&mut open(&disk).log, notes(0..5)).await.unwrap();
-    disk.crash(Crash::LoseUnsynced);
+    disk.crash(CrashMode::LoseUnsynced);
     assert_eq!(open(&disk).log.last_log_id(), None, "otherwise the other tests of lost writes prove nothing");
 }
 
@@ -48,7 +48,7 @@ async fn an_incomplete_batch_is_detected() {
     let disk = MemoryDisk::default();
     disk.raft.ignore_syncs(true);
     append(&mut open(&disk).log, vec![note(0, "large", vec![1; 20_000])]).await.unwrap();
-    disk.crash(Crash::TearLast(3));
+    disk.crash(CrashMode::TearLast(3));
     assert!(matches!(refused(&disk), StoreError::Corrupt { what: "log", .. }));
 }
 
@@ -56,22 +56,22 @@ async fn an_incomplete_batch_is_detected() {
 async fn the_loss_of_an_unacknowledged_batch_leaves_the_others_intact() {
     let disk = MemoryDisk::default();
     {
-        let Store { mut log, mut state } = open(&disk);
+        let RaftStore { mut log, mut state } = open(&disk);
         append(&mut log, notes(0..10)).await.unwrap();
         state.apply(notes(0..10)).await.unwrap();
     }
-    disk.crash(Crash::TearLast(0));
-    let Store { mut log, mut state } = open(&disk);
+    disk.crash(CrashMode::TearLast(0));
+    let RaftStore { mut log, mut state } = open(&disk);
     assert_eq!(log.try_get_log_entries(..).await.unwrap(), notes(0..10));
     assert_eq!(state.applied_state().await.unwrap().0, None);
 }
 
 #[tokio::test]
 async fn a_refused_write_is_an_error_and_nothing_is_acknowledged_after_it() {
-    for refusal in [Refusal::DiskFull, Refusal::IoError] {
+    for refusal in [WriteFault::DiskFull, WriteFault::IoError] {
         let disk = MemoryDisk::default();
         {
-            let Store { mut log, .. } = open(&disk);
+            let RaftStore { mut log, .. } = open(&disk);
             append(&mut log, notes(0..5)).await.unwrap();
             log.save_vote(&Vote::new(1, 1)).await.unwrap();
             disk.raft.refuse_writes(Some(refusal));
@@ -81,8 +81,8 @@ async fn a_refused_write_is_an_error_and_nothing_is_acknowledged_after_it() {
             assert!(log.save_vote(&Vote::new(2, 1)).await.is_err());
             assert!(log.truncate(id(1, 2)).await.is_err());
         }
-        disk.crash(Crash::KeepUnsynced);
-        let Store { mut log, .. } = open(&disk);
+        disk.crash(CrashMode::KeepUnsynced);
+        let RaftStore { mut log, .. } = open(&disk);
         assert_eq!(log.try_get_log_entries(..).await.unwrap(), notes(0..5));
         assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new(1, 1)));
     }
@@ -92,7 +92,7 @@ async fn a_refused_write_is_an_error_and_nothing_is_acknowledged_after_it() {
 async fn every_flipped_bit_in_the_log_is_detected() {
     let disk = MemoryDisk::default();
     {
-        let Store { mut log, .. } = open(&disk);
+        let RaftStore { mut log, .. } = open(&disk);
         log.save_vote(&Vote::new(1, 1)).await.unwrap();
         append(&mut log, notes(0..3)).await.unwrap();
         log.save_committed(Some(id(1, 1))).await.unwrap();
@@ -114,7 +114,7 @@ async fn every_flipped_bit_in_the_log_is_detected() {
 async fn a_missing_entry_is_detected_at_opening_and_while_reading() {
     let disk = MemoryDisk::default();
     append(&mut open(&disk).log, notes(0..5)).await.unwrap();
-    let Store { mut log, .. } = open(&disk);
+    let RaftStore { mut log, .. } = open(&disk);
     let key = disk.raft.keys().into_iter().nth(2).unwrap();
     assert!(disk.raft.lose_key(&key));
     let error = log.try_get_log_entries(0..5).await.unwrap_err().to_string();
@@ -126,7 +126,7 @@ async fn a_missing_entry_is_detected_at_opening_and_while_reading() {
 #[tokio::test]
 async fn an_acknowledged_write_costs_one_batch_and_one_sync() {
     let disk = MemoryDisk::default();
-    let Store { mut log, .. } = open(&disk);
+    let RaftStore { mut log, .. } = open(&disk);
     append(&mut log, notes(0..1)).await.unwrap();
     for index in 1..100 {
         log.save_committed(Some(id(1, index - 1))).await.unwrap();
@@ -142,7 +142,7 @@ async fn an_acknowledged_write_costs_one_batch_and_one_sync() {
 #[tokio::test(start_paused = true)]
 async fn the_latency_of_a_slow_disk_passes_on_the_clock_of_the_runtime() {
     let disk = MemoryDisk::default();
-    let Store { mut log, .. } = open(&disk);
+    let RaftStore { mut log, .. } = open(&disk);
     let latency = std::time::Duration::from_secs(3);
     disk.raft.set_latency(latency);
     let start = tokio::time::Instant::now();
@@ -154,7 +154,7 @@ async fn the_latency_of_a_slow_disk_passes_on_the_clock_of_the_runtime() {
 async fn a_disk_can_be_searched_for_bytes() {
     let disk = MemoryDisk::default();
     {
-        let Store { mut log, mut state } = open(&disk);
+        let RaftStore { mut log, mut state } = open(&disk);
         append(&mut log, vec![note(0, "place", b"in the log".to_vec())]).await.unwrap();
         state.apply(vec![note(0, "place", b"in the snapshot".to_vec())]).await.unwrap();
         state.get_snapshot_builder().await.build_snapshot().await.unwrap();

@@ -4,10 +4,10 @@
 use data_encoding::HEXLOWER;
 use openraft::storage::{RaftLogStorage, RaftStateMachine, Snapshot};
 use openraft::{BasicNode, Entry, EntryPayload, Membership, RaftLogReader, RaftSnapshotBuilder, Vote};
-use passquorum_storage::engine::{Batch, Durability, Engine};
-use passquorum_storage::{MemoryDisk, Store};
+use passquorum_storage::engine::{Durability, KvEngine, WriteBatch};
+use passquorum_storage::{MemoryDisk, RaftStore};
 
-use crate::machine::{Config, Notes, append, id, note};
+use crate::state_machine::{Config, Notes, append, id, note};
 
 const RAFT: &str = include_str!("golden/raft-1.txt");
 const SNAPSHOT_1: &str = include_str!("golden/snapshot-1.txt");
@@ -27,7 +27,7 @@ fn entries() -> Vec<Entry<Config>> {
 
 async fn written() -> (MemoryDisk, Snapshot<Config>) {
     let disk = MemoryDisk::default();
-    let Store { mut log, mut state } = Store::<Config, Notes>::memory(&disk).unwrap();
+    let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
     append(&mut log, entries()).await.unwrap();
     log.save_committed(Some(id(1, 3))).await.unwrap();
     state.apply(entries()).await.unwrap();
@@ -46,7 +46,7 @@ fn bytes(hex: &str) -> Vec<u8> {
     HEXLOWER.decode(hex.as_bytes()).unwrap()
 }
 
-fn dump(engine: &dyn Engine) -> String {
+fn dump(engine: &dyn KvEngine) -> String {
     let mut text = String::new();
     let mut add = |key: &[u8], value: &[u8]| {
         text.push_str(&format!("{} {}\n", hex(key), hex(value)));
@@ -56,8 +56,8 @@ fn dump(engine: &dyn Engine) -> String {
     text
 }
 
-fn load(engine: &dyn Engine, text: &str) {
-    let mut batch = Batch::default();
+fn load(engine: &dyn KvEngine, text: &str) {
+    let mut batch = WriteBatch::default();
     for (key, value) in text.lines().map(|line| line.split_once(' ').unwrap()) {
         batch.put(bytes(key), bytes(value));
     }
@@ -77,14 +77,14 @@ async fn this_release_reads_every_version() {
     let disk = MemoryDisk::default();
     let meta = written().await.1.meta;
     for snapshot in [SNAPSHOT_1, SNAPSHOT] {
-        let Store { mut state, .. } = Store::<Config, Notes>::memory(&disk).unwrap();
+        let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
         let mut body = state.begin_receiving_snapshot().await.unwrap();
         body.append(0, &bytes(snapshot.trim_end())).unwrap();
         body.verify().unwrap();
         state.install_snapshot(&meta, body).await.unwrap();
     }
     load(&disk.raft, RAFT);
-    let Store { mut log, mut state } = Store::<Config, Notes>::memory(&disk).unwrap();
+    let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
     assert_eq!(log.try_get_log_entries(..).await.unwrap(), entries()[1..]);
     assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new_committed(1, 7)));
     assert_eq!(log.read_committed().await.unwrap(), Some(id(1, 3)));

@@ -6,12 +6,12 @@ use std::sync::Arc;
 
 use openraft::storage::{RaftLogStorage as _, RaftStateMachine as _};
 use openraft::{RaftLogReader as _, Vote};
-use passquorum_storage::engine::{Batch, Durability, Engine, JournalEngine, MemoryEngine, Pair};
-use passquorum_storage::{EngineKind, Store, StoreError};
+use passquorum_storage::engine::{Durability, JournalEngine, KeyValue, KvEngine, MemoryEngine, WriteBatch};
+use passquorum_storage::{EngineKind, RaftStore, StoreError};
 use proptest::prelude::*;
 use tempfile::TempDir;
 
-use crate::machine::{self, append, note};
+use crate::state_machine::{self, append, note};
 use crate::torn::copy;
 
 fn lock(directory: &Path) -> Arc<File> {
@@ -26,7 +26,7 @@ fn open(directory: &Path) -> Result<JournalEngine, StoreError> {
     JournalEngine::open(&directory.join("log"), lock(directory))
 }
 
-fn pairs(engine: &dyn Engine) -> Vec<Pair> {
+fn pairs(engine: &dyn KvEngine) -> Vec<KeyValue> {
     let mut all = Vec::new();
     let mut take = |key: &[u8], value: &[u8]| {
         all.push((key.to_vec(), value.to_vec()));
@@ -43,25 +43,25 @@ fn segments(directory: &Path) -> Vec<PathBuf> {
     segments
 }
 
-fn put(key: impl Into<Vec<u8>>, value: &[u8]) -> Batch {
-    let mut batch = Batch::default();
+fn put(key: impl Into<Vec<u8>>, value: &[u8]) -> WriteBatch {
+    let mut batch = WriteBatch::default();
     batch.put(key, value.to_vec());
     batch
 }
 
 /// A megabyte under the keys of this number.
-fn megabyte(number: u8) -> Batch {
-    let mut batch = Batch::default();
+fn megabyte(number: u8) -> WriteBatch {
+    let mut batch = WriteBatch::default();
     (0..=u8::MAX).for_each(|part| batch.put([b'L', number, part], vec![number ^ part; 4096]));
     batch
 }
 
-fn batches() -> impl Strategy<Value = Batch> {
+fn batches() -> impl Strategy<Value = WriteBatch> {
     let key = || prop::collection::vec(0_u8..4, 0..4);
     let changes =
         prop::collection::vec((key(), prop::option::of(prop::collection::vec(any::<u8>(), 0..9))), 0..6);
     let range = (key(), key()).prop_map(|(one, other)| (one.clone().min(other.clone()), one.max(other)));
-    (prop::collection::vec(range, 0..2), changes).prop_map(|(ranges, changes)| Batch { ranges, changes })
+    (prop::collection::vec(range, 0..2), changes).prop_map(|(ranges, changes)| WriteBatch { ranges, changes })
 }
 
 proptest! {
@@ -89,7 +89,7 @@ fn purged_segments_are_deleted_and_their_vote_stays() {
     let directory = TempDir::new().unwrap();
     let model = MemoryEngine::default();
     let journal = create(directory.path());
-    let write = |batch: Batch| {
+    let write = |batch: WriteBatch| {
         model.write(batch.clone(), Durability::Buffered).unwrap();
         journal.write(batch, Durability::Buffered).unwrap();
     };
@@ -121,7 +121,7 @@ fn a_segment_that_a_crash_left_is_deleted_at_the_next_start() {
     (0..5).for_each(|number| journal.write(megabyte(number), Durability::Buffered).unwrap());
     let oldest = segments(directory.path()).remove(0);
     let bytes = fs::read(&oldest).unwrap();
-    let purge = Batch { ranges: vec![(vec![b'L', 0, 1], vec![b'L', 4])], changes: Vec::new() };
+    let purge = WriteBatch { ranges: vec![(vec![b'L', 0, 1], vec![b'L', 4])], changes: Vec::new() };
     journal.write(purge, Durability::Buffered).unwrap();
     let expected = pairs(&journal);
     drop(journal);
@@ -243,7 +243,7 @@ async fn the_log_moves_out_of_sled_at_the_new_format_whatever_a_crash_has_left()
     let mut entries: Vec<_> =
         (0..600).map(|index| note(index, "other", "x".repeat(index as usize * 10))).collect();
     entries.extend([note(600, "version", "6"), note(601, "more", "1"), note(602, "version", "7")]);
-    let Store { mut log, mut state } = machine::open(directory.path()).unwrap();
+    let RaftStore { mut log, mut state } = state_machine::open(directory.path()).unwrap();
     log.save_vote(&Vote::new(3, 2)).await.unwrap();
     for some in [&entries[..601], &entries[601..]] {
         append(&mut log, some.to_vec()).await.unwrap();
@@ -262,7 +262,7 @@ async fn the_log_moves_out_of_sled_at_the_new_format_whatever_a_crash_has_left()
     for (crashed, expected) in
         [(before.path(), entries.clone()), (directory.path(), [entries, vec![later]].concat())]
     {
-        let Store { mut log, .. } = machine::open(crashed).unwrap();
+        let RaftStore { mut log, .. } = state_machine::open(crashed).unwrap();
         assert_eq!(log.try_get_log_entries(..).await.unwrap(), expected);
         assert_eq!(
             (log.read_vote().await.unwrap(), has(crashed)),
@@ -274,7 +274,7 @@ async fn the_log_moves_out_of_sled_at_the_new_format_whatever_a_crash_has_left()
 #[tokio::test]
 async fn sled_goes_on_serving_if_the_log_cannot_be_moved() {
     let directory = TempDir::new().unwrap();
-    let Store { mut log, mut state } = machine::open(directory.path()).unwrap();
+    let RaftStore { mut log, mut state } = state_machine::open(directory.path()).unwrap();
     let obstacle = directory.path().join("log.part");
     fs::write(&obstacle, "no folder").unwrap();
     let entries = vec![note(0, "version", "7"), note(1, "after", "the failure")];
@@ -284,33 +284,33 @@ async fn sled_goes_on_serving_if_the_log_cannot_be_moved() {
     drop((log, state));
     assert!(!directory.path().join("log").exists());
     fs::remove_file(obstacle).unwrap();
-    let Store { mut log, .. } = machine::open(directory.path()).unwrap();
+    let RaftStore { mut log, .. } = state_machine::open(directory.path()).unwrap();
     assert_eq!(log.try_get_log_entries(..).await.unwrap(), entries);
     assert!(directory.path().join("log").exists());
 }
 
 #[tokio::test]
 async fn the_log_moves_to_sled_whatever_a_crash_has_left() {
-    let [journal, sled] = [(); 2].map(|()| machine::directory_for_any_engine());
+    let [journal, sled] = [(); 2].map(|()| state_machine::directory_for_any_engine());
     let entries: Vec<_> =
         (0..600).map(|index| note(index, "other", "x".repeat(index as usize * 10))).collect();
-    let Store { mut log, .. } = machine::open(journal.path()).unwrap();
+    let RaftStore { mut log, .. } = state_machine::open(journal.path()).unwrap();
     log.save_vote(&Vote::new(3, 2)).await.unwrap();
     append(&mut log, entries.clone()).await.unwrap();
     drop(log);
     copy(journal.path(), sled.path());
-    drop(machine::open_with(sled.path(), EngineKind::Sled).unwrap());
+    drop(state_machine::open_with(sled.path(), EngineKind::Sled).unwrap());
 
     let old = journal.path().join("log");
     let new = sled.path().join("raft");
     // Before the rename the copy may be torn. After it the old journal may be half removed.
     for (journal_at, torn) in [("log", "raft/db"), ("log.part", "log.part/0000000001.segment")] {
-        for engine in machine::ENGINES {
-            let crashed = machine::directory_for_any_engine();
+        for engine in state_machine::ENGINES {
+            let crashed = state_machine::directory_for_any_engine();
             copy(&old, &crashed.path().join(journal_at));
             copy(&new, &crashed.path().join("raft"));
             fs::write(crashed.path().join(torn), "half a file").unwrap();
-            let Store { mut log, .. } = machine::open_with(crashed.path(), engine).unwrap();
+            let RaftStore { mut log, .. } = state_machine::open_with(crashed.path(), engine).unwrap();
             assert_eq!(log.try_get_log_entries(..).await.unwrap(), entries);
             assert_eq!(
                 (log.read_vote().await.unwrap(), log.engine().kind()),

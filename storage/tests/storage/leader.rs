@@ -6,11 +6,11 @@ use std::time::Duration;
 
 use openraft::storage::{RaftLogStorage, RaftStateMachine};
 use openraft::{CommittedLeaderId, Entry, EntryPayload, LogId, Membership, RaftLogReader, Vote};
-use passquorum_storage::engine::{Crash, Refusal};
-use passquorum_storage::{LogStore, MemoryDisk, Store};
+use passquorum_storage::engine::{CrashMode, WriteFault};
+use passquorum_storage::{LogStore, MemoryDisk, RaftStore};
 use tokio::time::timeout;
 
-use crate::machine::{Config, Notes, append, id, notes, open};
+use crate::state_machine::{Config, Notes, append, id, notes, open};
 
 const NODE: u64 = 1;
 const LATENCY: Duration = Duration::from_secs(30);
@@ -18,8 +18,8 @@ const LATENCY: Duration = Duration::from_secs(30);
 const SOON: Duration = Duration::from_secs(10);
 
 /// Node 1 as the leader of term 1 with five durable entries. From now on each sync takes [`LATENCY`].
-async fn leader(disk: &MemoryDisk) -> Store<Config, Notes> {
-    let mut store = Store::memory(disk).unwrap();
+async fn leader(disk: &MemoryDisk) -> RaftStore<Config, Notes> {
+    let mut store = RaftStore::memory(disk).unwrap();
     store.log.belong_to(NODE);
     store.log.save_vote(&Vote::new_committed(1, NODE)).await.unwrap();
     append(&mut store.log, notes(0..5)).await.unwrap();
@@ -30,7 +30,7 @@ async fn leader(disk: &MemoryDisk) -> Store<Config, Notes> {
 #[tokio::test(start_paused = true)]
 async fn a_leaders_own_proposals_count_as_appended_and_are_not_applied_before_they_are_durable() {
     let disk = MemoryDisk::default();
-    let Store { mut log, mut state } = leader(&disk).await;
+    let RaftStore { mut log, mut state } = leader(&disk).await;
     let mut durable = log.durable();
     timeout(SOON, append(&mut log, notes(5..8)))
         .await
@@ -52,13 +52,13 @@ async fn a_leaders_own_proposals_count_as_appended_and_are_not_applied_before_th
 async fn a_leader_that_lost_entries_does_not_continue_to_lead_under_the_same_vote() {
     let disk = MemoryDisk::default();
     {
-        let Store { mut log, .. } = leader(&disk).await;
+        let RaftStore { mut log, .. } = leader(&disk).await;
         append(&mut log, notes(5..8)).await.unwrap();
         log.save_committed(Some(id(1, 7))).await.unwrap();
     }
-    disk.crash(Crash::LoseUnsynced);
+    disk.crash(CrashMode::LoseUnsynced);
     disk.raft.set_latency(Duration::ZERO);
-    let Store { mut log, mut state } = Store::<Config, Notes>::memory(&disk).unwrap();
+    let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
     log.belong_to(NODE);
     assert_eq!(log.last_log_id(), Some(id(1, 4)), "otherwise this test proves nothing");
     assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new(1, NODE)));
@@ -83,7 +83,7 @@ async fn appends_of_all_other_entries_wait_for_the_disk() {
         ("a change of the membership", Vote::new_committed(1, NODE), Some(NODE), membership),
     ] {
         let disk = MemoryDisk::default();
-        let mut log = Store::<Config, Notes>::memory(&disk).unwrap().log;
+        let mut log = RaftStore::<Config, Notes>::memory(&disk).unwrap().log;
         if let Some(owner) = owner {
             log.belong_to(owner);
         }
@@ -99,12 +99,12 @@ async fn appends_of_all_other_entries_wait_for_the_disk() {
 async fn a_vote_for_another_leader_is_durable_only_after_the_whole_log() {
     let disk = MemoryDisk::default();
     {
-        let Store { mut log, .. } = leader(&disk).await;
+        let RaftStore { mut log, .. } = leader(&disk).await;
         append(&mut log, notes(5..8)).await.unwrap();
         log.save_vote(&Vote::new(2, 7)).await.unwrap();
     }
-    disk.crash(Crash::LoseUnsynced);
-    let log = Store::<Config, Notes>::memory(&disk).unwrap().log;
+    disk.crash(CrashMode::LoseUnsynced);
+    let log = RaftStore::<Config, Notes>::memory(&disk).unwrap().log;
     assert_eq!(log.last_log_id(), Some(id(1, 7)));
 }
 
@@ -112,7 +112,7 @@ async fn a_vote_for_another_leader_is_durable_only_after_the_whole_log() {
 async fn the_commit_position_never_exceeds_the_entries_on_disk() {
     let disk = MemoryDisk::default();
     {
-        let Store { mut log, .. } = leader(&disk).await;
+        let RaftStore { mut log, .. } = leader(&disk).await;
         append(&mut log, notes(5..6)).await.unwrap();
         tokio::task::yield_now().await;
         append(&mut log, notes(6..8)).await.unwrap();
@@ -121,20 +121,20 @@ async fn the_commit_position_never_exceeds_the_entries_on_disk() {
         log.durable().reach(id(1, 5)).await.unwrap();
         assert_eq!(log.durable().last(), Some(id(1, 5)), "otherwise this test proves nothing");
     }
-    disk.crash(Crash::LoseUnsynced);
-    let mut log = Store::<Config, Notes>::memory(&disk).unwrap().log;
+    disk.crash(CrashMode::LoseUnsynced);
+    let mut log = RaftStore::<Config, Notes>::memory(&disk).unwrap().log;
     assert!(log.read_committed().await.unwrap() <= log.last_log_id());
 }
 
 #[tokio::test(start_paused = true)]
 async fn the_commit_position_is_limited_to_the_entries_on_disk_and_follows_them() {
     let disk = MemoryDisk::default();
-    let Store { mut log, .. } = leader(&disk).await;
+    let RaftStore { mut log, .. } = leader(&disk).await;
     // The commit position is set before the entries are written, and is beyond the first batch.
     append(&mut log, notes(5..6)).await.unwrap();
     log.save_committed(Some(id(1, 9))).await.unwrap();
     log.durable().reach(id(1, 5)).await.unwrap();
-    let stored = |disk: &MemoryDisk| Store::<Config, Notes>::memory(disk).unwrap().log;
+    let stored = |disk: &MemoryDisk| RaftStore::<Config, Notes>::memory(disk).unwrap().log;
     assert_eq!(stored(&disk).read_committed().await.unwrap(), Some(id(1, 5)));
     append(&mut log, notes(6..10)).await.unwrap();
     log.durable().reach(id(1, 9)).await.unwrap();
@@ -144,11 +144,11 @@ async fn the_commit_position_is_limited_to_the_entries_on_disk_and_follows_them(
 #[tokio::test(start_paused = true)]
 async fn when_a_leaders_disk_fails_the_waiting_calls_end_with_an_error() {
     let disk = MemoryDisk::default();
-    let Store { mut log, mut state } = leader(&disk).await;
+    let RaftStore { mut log, mut state } = leader(&disk).await;
     state.apply(notes(0..5)).await.unwrap();
     append(&mut log, notes(5..6)).await.unwrap();
     tokio::task::yield_now().await;
-    disk.raft.refuse_writes(Some(Refusal::IoError));
+    disk.raft.refuse_writes(Some(WriteFault::IoError));
     assert!(state.apply(notes(5..6)).await.is_err());
     assert_eq!(state.last_applied(), Some(id(1, 4)));
     assert!(append(&mut log, notes(6..7)).await.is_err());
@@ -164,7 +164,7 @@ async fn entries_that_the_disk_refused_do_not_count_as_durable_when_the_log_is_c
     let mut durable = log.durable();
     append(&mut log, notes(0..5)).await.unwrap();
     durable.reach(id(1, 4)).await.unwrap();
-    disk.raft.refuse_writes(Some(Refusal::IoError));
+    disk.raft.refuse_writes(Some(WriteFault::IoError));
     append(&mut log, notes(5..8)).await.unwrap();
     drop(log);
     assert_eq!(durable.last(), Some(id(1, 4)));
@@ -174,7 +174,7 @@ async fn entries_that_the_disk_refused_do_not_count_as_durable_when_the_log_is_c
 async fn on_disk_too_a_leaders_proposals_become_durable_and_are_applied() {
     let directory = tempfile::tempdir().unwrap();
     {
-        let Store { mut log, mut state } = open(directory.path()).unwrap();
+        let RaftStore { mut log, mut state } = open(directory.path()).unwrap();
         log.belong_to(NODE);
         log.save_vote(&Vote::new_committed(1, NODE)).await.unwrap();
         for index in 0..50 {
@@ -188,7 +188,7 @@ async fn on_disk_too_a_leaders_proposals_become_durable_and_are_applied() {
         assert_eq!(log.durable().last(), Some(id(1, 29)));
         assert_eq!(log.durable().appended(), Some(id(1, 29)));
     }
-    let Store { mut log, .. } = open(directory.path()).unwrap();
+    let RaftStore { mut log, .. } = open(directory.path()).unwrap();
     assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new_committed(1, NODE)));
     log.belong_to(NODE);
     assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new(1, NODE)));

@@ -1,7 +1,7 @@
 //! Tests locks that a former owner holds a moment too long: sled's own, and that of the data directory.
 
-use crate::machine::open;
-use passquorum_storage::Store;
+use crate::state_machine::open;
+use passquorum_storage::RaftStore;
 use std::fs::File;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
@@ -27,7 +27,7 @@ fn opening_waits_for_the_lock_of_the_database() {
     let opener = std::thread::spawn(move || {
         let store = open(&path);
         opened.send(store.as_ref().map(drop).map_err(ToString::to_string)).unwrap();
-        drop::<Result<Store<_, _>, _>>(store);
+        drop::<Result<RaftStore<_, _>, _>>(store);
     });
     while !is_waited_for(&lingering) {
         assert!(outcome.try_recv().is_err(), "it must not end while the lock is held");

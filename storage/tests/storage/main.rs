@@ -15,8 +15,6 @@ mod leader;
 #[cfg(test)]
 mod lingering;
 #[cfg(test)]
-mod machine;
-#[cfg(test)]
 mod member;
 #[cfg(test)]
 mod records;
@@ -24,6 +22,8 @@ mod records;
 mod reopen;
 #[cfg(test)]
 mod snapshots;
+#[cfg(test)]
+mod state_machine;
 #[cfg(test)]
 mod suite;
 #[cfg(test)]

@@ -11,10 +11,10 @@ use openraft::raft::{
     AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse,
 };
 use openraft::{AnyError, BasicNode, OptionalSend, Raft, Snapshot, Vote};
-use passquorum_storage::{EngineKind, Published};
+use passquorum_storage::{EngineKind, PublishedState};
 use tokio::sync::watch;
 
-use crate::machine::{Config, ENGINES, Note, Notes, directory_for_any_engine, open_with};
+use crate::state_machine::{Config, ENGINES, Note, Notes, directory_for_any_engine, open_with};
 
 /// A network for a member that has no peers.
 struct NoPeers;
@@ -59,7 +59,7 @@ impl RaftNetwork<Config> for NoPeers {
     }
 }
 
-type State = watch::Receiver<Arc<Published<Config, Notes>>>;
+type State = watch::Receiver<Arc<PublishedState<Config, Notes>>>;
 
 async fn start(directory: &Path, engine: EngineKind) -> (Raft<Config>, State) {
     let config = openraft::Config { max_in_snapshot_log_to_keep: 5, ..Default::default() };

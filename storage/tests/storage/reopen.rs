@@ -2,17 +2,17 @@
 
 use openraft::storage::{RaftLogStorage, RaftStateMachine};
 use openraft::{LogState, RaftLogReader, RaftSnapshotBuilder, Vote};
-use passquorum_storage::engine::MAX_VALUE;
-use passquorum_storage::format::NEWEST;
-use passquorum_storage::{Store, StoreError};
+use passquorum_storage::engine::MAX_VALUE_BYTES;
+use passquorum_storage::format::MAX_VERSION;
+use passquorum_storage::{RaftStore, StoreError};
 use tempfile::TempDir;
 
-use crate::machine::{self, Config, Notes, append, id, note, notes};
+use crate::state_machine::{self, Config, Notes, append, id, note, notes};
 
-type Opened = Store<Config, Notes>;
+type Opened = RaftStore<Config, Notes>;
 
 fn open(directory: &TempDir) -> Opened {
-    machine::open(directory.path()).unwrap()
+    state_machine::open(directory.path()).unwrap()
 }
 
 #[tokio::test]
@@ -20,12 +20,12 @@ async fn log_vote_and_commit_position_are_there_after_reopening() {
     let directory = TempDir::new().unwrap();
     let entries = notes(0..50);
     {
-        let Store { mut log, .. } = open(&directory);
+        let RaftStore { mut log, .. } = open(&directory);
         log.save_vote(&Vote::new_committed(3, 9)).await.unwrap();
         append(&mut log, entries.clone()).await.unwrap();
         log.save_committed(Some(id(1, 40))).await.unwrap();
     }
-    let Store { mut log, .. } = open(&directory);
+    let RaftStore { mut log, .. } = open(&directory);
     assert_eq!(log.read_vote().await.unwrap(), Some(Vote::new_committed(3, 9)));
     assert_eq!(log.read_committed().await.unwrap(), Some(id(1, 40)));
     assert_eq!(log.try_get_log_entries(..).await.unwrap(), entries);
@@ -35,7 +35,7 @@ async fn log_vote_and_commit_position_are_there_after_reopening() {
 async fn truncation_and_purge_are_there_after_reopening() {
     let directory = TempDir::new().unwrap();
     {
-        let Store { mut log, mut state } = open(&directory);
+        let RaftStore { mut log, mut state } = open(&directory);
         append(&mut log, notes(0..1000)).await.unwrap();
         state.apply(notes(0..700)).await.unwrap();
         state.get_snapshot_builder().await.build_snapshot().await.unwrap();
@@ -45,7 +45,7 @@ async fn truncation_and_purge_are_there_after_reopening() {
         newer.log_id = id(2, 900);
         append(&mut log, vec![newer]).await.unwrap();
     }
-    let Store { mut log, .. } = open(&directory);
+    let RaftStore { mut log, .. } = open(&directory);
     let state = log.get_log_state().await.unwrap();
     assert_eq!(state, LogState { last_purged_log_id: Some(id(1, 699)), last_log_id: Some(id(2, 900)) });
     let entries = log.try_get_log_entries(0..2000).await.unwrap();
@@ -58,16 +58,16 @@ async fn truncation_and_purge_are_there_after_reopening() {
 #[tokio::test]
 async fn large_entries_are_split_over_keys_and_stay_in_the_synced_file() {
     let directory = TempDir::new().unwrap();
-    let sizes = [MAX_VALUE - 100, MAX_VALUE, 3 * MAX_VALUE, 300 << 10, 1 << 20];
+    let sizes = [MAX_VALUE_BYTES - 100, MAX_VALUE_BYTES, 3 * MAX_VALUE_BYTES, 300 << 10, 1 << 20];
     let entries: Vec<_> = (0..).zip(sizes).map(|(index, size)| note(index, "large", vec![7; size])).collect();
     {
-        let Store { mut log, .. } = open(&directory);
+        let RaftStore { mut log, .. } = open(&directory);
         append(&mut log, entries.clone()).await.unwrap();
         append(&mut log, notes(5..200)).await.unwrap();
     }
     let blobs = std::fs::read_dir(directory.path().join("raft/blobs")).unwrap();
     assert_eq!(blobs.count(), 0, "the log has values outside its file");
-    let Store { mut log, .. } = open(&directory);
+    let RaftStore { mut log, .. } = open(&directory);
     assert_eq!(log.try_get_log_entries(0..5).await.unwrap(), entries);
 }
 
@@ -75,13 +75,13 @@ async fn large_entries_are_split_over_keys_and_stay_in_the_synced_file() {
 async fn the_state_after_reopening_is_the_newest_snapshot_and_the_log_adds_the_rest() {
     let directory = TempDir::new().unwrap();
     {
-        let Store { mut log, mut state } = open(&directory);
+        let RaftStore { mut log, mut state } = open(&directory);
         append(&mut log, notes(0..9)).await.unwrap();
         state.apply(notes(0..6)).await.unwrap();
         state.get_snapshot_builder().await.build_snapshot().await.unwrap();
         state.apply(notes(6..9)).await.unwrap();
     }
-    let Store { mut log, mut state } = open(&directory);
+    let RaftStore { mut log, mut state } = open(&directory);
     assert_eq!(state.last_applied(), Some(id(1, 5)));
     state.apply(log.try_get_log_entries(6..9).await.unwrap()).await.unwrap();
     let texts = |name: &str| state.subscribe().borrow().machine.0.get(name.as_bytes()).cloned();
@@ -92,7 +92,7 @@ async fn the_state_after_reopening_is_the_newest_snapshot_and_the_log_adds_the_r
 async fn a_purged_log_without_its_snapshot_is_refused() {
     let directory = TempDir::new().unwrap();
     {
-        let Store { mut log, mut state } = open(&directory);
+        let RaftStore { mut log, mut state } = open(&directory);
         append(&mut log, notes(0..9)).await.unwrap();
         state.apply(notes(0..9)).await.unwrap();
         state.get_snapshot_builder().await.build_snapshot().await.unwrap();
@@ -100,14 +100,14 @@ async fn a_purged_log_without_its_snapshot_is_refused() {
         append(&mut log, notes(9..10)).await.unwrap();
     }
     std::fs::remove_dir_all(directory.path().join("snapshots")).unwrap();
-    let refused = machine::open(directory.path()).err().unwrap();
+    let refused = state_machine::open(directory.path()).err().unwrap();
     assert!(matches!(refused, StoreError::Corrupt { what: "applied state", .. }), "{refused}");
 }
 
 #[tokio::test]
 async fn entries_that_are_no_longer_in_memory_are_read_from_the_engine() {
     let directory = TempDir::new().unwrap();
-    let Store { mut log, .. } = open(&directory);
+    let RaftStore { mut log, .. } = open(&directory);
     let entries: Vec<_> = (0..1000).map(|index| note(index, "n", vec![3; 20_000])).collect();
     for part in entries.chunks(100) {
         append(&mut log, part.to_vec()).await.unwrap();
@@ -123,7 +123,7 @@ async fn entries_that_are_no_longer_in_memory_are_read_from_the_engine() {
 #[tokio::test]
 async fn an_append_that_would_leave_a_gap_is_refused() {
     let directory = TempDir::new().unwrap();
-    let Store { mut log, .. } = open(&directory);
+    let RaftStore { mut log, .. } = open(&directory);
     append(&mut log, notes(0..3)).await.unwrap();
     assert!(append(&mut log, notes(4..5)).await.unwrap_err().to_string().contains("hole"));
 }
@@ -132,7 +132,7 @@ async fn an_append_that_would_leave_a_gap_is_refused() {
 fn a_directory_in_use_is_refused() {
     let directory = TempDir::new().unwrap();
     let first = open(&directory);
-    assert!(matches!(machine::open(directory.path()), Err(StoreError::Locked { .. })));
+    assert!(matches!(state_machine::open(directory.path()), Err(StoreError::Locked { .. })));
     drop(first);
     drop(open(&directory));
 }
@@ -141,11 +141,11 @@ fn a_directory_in_use_is_refused() {
 fn a_directory_of_a_newer_release_is_refused() {
     let directory = TempDir::new().unwrap();
     drop(open(&directory));
-    let newer = format!("passquorum storage format {}\n", NEWEST + 1);
+    let newer = format!("passquorum storage format {}\n", MAX_VERSION + 1);
     std::fs::write(directory.path().join("FORMAT"), newer).unwrap();
-    let refused = machine::open(directory.path());
+    let refused = state_machine::open(directory.path());
     assert!(
-        matches!(refused, Err(StoreError::FormatTooNew { found, supported: NEWEST, .. }) if found == NEWEST + 1)
+        matches!(refused, Err(StoreError::FormatTooNew { found, supported: MAX_VERSION, .. }) if found == MAX_VERSION + 1)
     );
 }
 
@@ -157,10 +157,10 @@ fn format_of(directory: &TempDir) -> String {
 async fn the_format_rises_with_the_state_and_never_falls() {
     let directory = TempDir::new().unwrap();
     let other = TempDir::new().unwrap();
-    let beyond = NEWEST + 1;
+    let beyond = MAX_VERSION + 1;
     let second = "passquorum storage format 2\n";
     let too_new = format!("passquorum storage format {beyond}\n");
-    let Store { mut log, mut state } = open(&directory);
+    let RaftStore { mut log, mut state } = open(&directory);
     append(&mut log, vec![note(0, "other", "1")]).await.unwrap();
     state.apply(vec![note(0, "other", "1")]).await.unwrap();
     assert_eq!(format_of(&directory), "passquorum storage format 1\n");
@@ -170,7 +170,7 @@ async fn the_format_rises_with_the_state_and_never_falls() {
     assert_eq!(format_of(&directory), second);
     let built = state.get_snapshot_builder().await.build_snapshot().await.unwrap();
     {
-        let Store { mut state, .. } = open(&other);
+        let RaftStore { mut state, .. } = open(&other);
         let mut body = state.begin_receiving_snapshot().await.unwrap();
         body.append(0, &built.snapshot.read_at(0, usize::MAX).unwrap()).unwrap();
         body.verify().unwrap();
@@ -185,7 +185,7 @@ async fn the_format_rises_with_the_state_and_never_falls() {
     state.apply(raise).await.unwrap();
     assert_eq!(format_of(&directory), too_new);
     drop((log, state));
-    let refused = machine::open(directory.path());
+    let refused = state_machine::open(directory.path());
     assert!(matches!(refused, Err(StoreError::FormatTooNew { found, .. }) if found == beyond));
 }
 
@@ -194,19 +194,19 @@ fn a_directory_without_its_format_is_refused() {
     let directory = TempDir::new().unwrap();
     drop(open(&directory));
     std::fs::remove_file(directory.path().join("FORMAT")).unwrap();
-    assert!(matches!(machine::open(directory.path()), Err(StoreError::Corrupt { .. })));
+    assert!(matches!(state_machine::open(directory.path()), Err(StoreError::Corrupt { .. })));
 }
 
 #[tokio::test]
 async fn a_directory_that_lost_its_log_is_refused() {
     let directory = TempDir::new().unwrap();
     {
-        let Store { mut log, mut state } = open(&directory);
+        let RaftStore { mut log, mut state } = open(&directory);
         append(&mut log, notes(0..9)).await.unwrap();
         state.apply(notes(0..9)).await.unwrap();
     }
     std::fs::remove_dir_all(directory.path().join("raft")).unwrap();
-    let refused = machine::open(directory.path()).err().unwrap();
+    let refused = state_machine::open(directory.path()).err().unwrap();
     assert!(matches!(refused, StoreError::Corrupt { what: "log", .. }), "{refused}");
     assert!(refused.to_string().contains("join again under a new id"), "{refused}");
 }
@@ -216,7 +216,7 @@ async fn every_damaged_byte_of_the_log_file_is_detected_or_harmless() {
     let directory = TempDir::new().unwrap();
     let database = directory.path().join("raft");
     {
-        let Store { mut log, .. } = open(&directory);
+        let RaftStore { mut log, .. } = open(&directory);
         for index in 0..200 {
             append(&mut log, notes(index..index + 1)).await.unwrap();
         }
@@ -237,10 +237,10 @@ async fn every_damaged_byte_of_the_log_file_is_detected_or_harmless() {
         let mut bad = good.clone();
         bad[at] ^= 0x20;
         std::fs::write(copy.path().join("raft/db"), bad).unwrap();
-        match machine::open(copy.path()) {
+        match state_machine::open(copy.path()) {
             Err(StoreError::Corrupt { .. }) => detected += 1,
             Err(other) => panic!("byte {at}: {other}"),
-            Ok(Store { mut log, .. }) => {
+            Ok(RaftStore { mut log, .. }) => {
                 assert_eq!(log.try_get_log_entries(..).await.unwrap(), notes(0..200), "byte {at}");
             }
         }

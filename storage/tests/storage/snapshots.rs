@@ -2,12 +2,12 @@
 
 use openraft::RaftSnapshotBuilder;
 use openraft::storage::{RaftLogStorage, RaftStateMachine, Snapshot};
-use passquorum_storage::engine::Crash;
-use passquorum_storage::{CellsDigest, MemoryDisk, SnapshotBody, StateStore, Store, StoreError};
+use passquorum_storage::engine::CrashMode;
+use passquorum_storage::{CellsDigest, MemoryDisk, RaftStore, SnapshotBody, StateStore, StoreError};
 use sha2::{Digest, Sha256};
 use tempfile::TempDir;
 
-use crate::machine::{Config, Notes, append, id, note, notes, open};
+use crate::state_machine::{Config, Notes, append, id, note, notes, open};
 
 type State = StateStore<Config, Notes>;
 
@@ -39,9 +39,9 @@ fn contents(state: &State) -> Notes {
 #[tokio::test]
 async fn a_snapshot_travels_between_disks_and_memory_unchanged() {
     let directories = [TempDir::new().unwrap(), TempDir::new().unwrap()];
-    let Store { state: mut first, .. } = open(directories[0].path()).unwrap();
-    let Store { state: mut second, .. } = open(directories[1].path()).unwrap();
-    let Store { state: mut third, .. } = Store::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { state: mut first, .. } = open(directories[0].path()).unwrap();
+    let RaftStore { state: mut second, .. } = open(directories[1].path()).unwrap();
+    let RaftStore { state: mut third, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
     first.apply(notes(0..30)).await.unwrap();
     first.apply(vec![note(30, "large", vec![5; 700_000])]).await.unwrap();
     second.apply(vec![note(0, "other", "to be replaced")]).await.unwrap();
@@ -60,7 +60,7 @@ async fn a_snapshot_travels_between_disks_and_memory_unchanged() {
     }
     assert_eq!(files(&directories[1]).len(), 1, "only the newest is kept");
     drop(second);
-    let Store { state: second, .. } = open(directories[1].path()).unwrap();
+    let RaftStore { state: second, .. } = open(directories[1].path()).unwrap();
     assert_eq!(contents(&second), contents(&first));
 }
 
@@ -68,7 +68,7 @@ async fn a_snapshot_travels_between_disks_and_memory_unchanged() {
 async fn equal_states_have_equal_snapshots() {
     let mut bodies = Vec::new();
     for batch in [1, 7] {
-        let Store { mut state, .. } = Store::memory(&MemoryDisk::default()).unwrap();
+        let RaftStore { mut state, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
         for part in notes(0..50).chunks(batch) {
             state.apply(part.to_vec()).await.unwrap();
         }
@@ -81,7 +81,7 @@ async fn equal_states_have_equal_snapshots() {
 async fn only_the_newest_snapshot_is_kept_and_unfinished_ones_are_removed() {
     let directory = TempDir::new().unwrap();
     {
-        let Store { mut log, mut state } = open(directory.path()).unwrap();
+        let RaftStore { mut log, mut state } = open(directory.path()).unwrap();
         append(&mut log, notes(0..9)).await.unwrap();
         state.apply(notes(0..5)).await.unwrap();
         let mut earlier = state.get_snapshot_builder().await;
@@ -99,11 +99,11 @@ async fn only_the_newest_snapshot_is_kept_and_unfinished_ones_are_removed() {
 
 #[tokio::test]
 async fn a_damaged_snapshot_replaces_nothing() {
-    let Store { state: mut from, .. } = Store::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { state: mut from, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
     from.apply(notes(0..20)).await.unwrap();
     let built = build(&mut from).await;
     let good = built.snapshot.read_at(0, usize::MAX).unwrap();
-    let Store { state: mut to, .. } = Store::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { state: mut to, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
     to.apply(notes(0..3)).await.unwrap();
     let before = contents(&to);
 
@@ -130,7 +130,7 @@ async fn a_damaged_snapshot_replaces_nothing() {
 
 #[tokio::test]
 async fn a_snapshot_that_is_not_the_announced_one_is_refused() {
-    let Store { mut state, .. } = Store::<Config, Notes>::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&MemoryDisk::default()).unwrap();
     state.apply(notes(0..4)).await.unwrap();
     let Snapshot { mut meta, snapshot } = build(&mut state).await;
     meta.last_log_id = Some(id(1, 9));
@@ -139,7 +139,7 @@ async fn a_snapshot_that_is_not_the_announced_one_is_refused() {
 
 #[tokio::test]
 async fn pieces_must_arrive_in_order() {
-    let Store { mut state, .. } = Store::<Config, Notes>::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&MemoryDisk::default()).unwrap();
     let mut body = state.begin_receiving_snapshot().await.unwrap();
     body.append(0, b"abc").unwrap();
     assert!(matches!(body.append(0, b"abc"), Err(StoreError::Refused(_))));
@@ -152,19 +152,19 @@ async fn pieces_must_arrive_in_order() {
 
 #[tokio::test]
 async fn an_installed_snapshot_survives_a_crash() {
-    let Store { state: mut from, .. } = Store::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { state: mut from, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
     from.apply(notes(0..40)).await.unwrap();
     let built = build(&mut from).await;
-    for crash in [Crash::LoseUnsynced, Crash::KeepUnsynced] {
+    for crash in [CrashMode::LoseUnsynced, CrashMode::KeepUnsynced] {
         let disk = MemoryDisk::default();
         {
-            let Store { mut state, .. } = Store::<Config, Notes>::memory(&disk).unwrap();
+            let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
             state.apply(notes(0..3)).await.unwrap();
             let body = transfer(&built.snapshot, &mut state).await;
             state.install_snapshot(&built.meta, body).await.unwrap();
         }
         disk.crash(crash);
-        let Store { mut state, .. } = Store::<Config, Notes>::memory(&disk).unwrap();
+        let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
         assert_eq!(state.applied_state().await.unwrap().0, Some(id(1, 39)));
         assert_eq!(contents(&state), contents(&from));
     }
@@ -174,7 +174,7 @@ async fn an_installed_snapshot_survives_a_crash() {
 async fn a_purged_log_never_needs_state_that_a_crash_has_lost() {
     let disk = MemoryDisk::default();
     let expected = {
-        let Store { mut log, mut state } = Store::<Config, Notes>::memory(&disk).unwrap();
+        let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
         append(&mut log, notes(0..30)).await.unwrap();
         state.apply(notes(0..30)).await.unwrap();
         build(&mut state).await;
@@ -182,15 +182,15 @@ async fn a_purged_log_never_needs_state_that_a_crash_has_lost() {
         append(&mut log, notes(30..31)).await.unwrap();
         contents(&state)
     };
-    disk.crash(Crash::LoseUnsynced);
-    let Store { mut log, state } = Store::<Config, Notes>::memory(&disk).unwrap();
+    disk.crash(CrashMode::LoseUnsynced);
+    let RaftStore { mut log, state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
     assert_eq!(contents(&state), expected);
     assert_eq!(log.get_log_state().await.unwrap().last_purged_log_id, Some(id(1, 29)));
 }
 
 #[tokio::test]
 async fn the_log_is_kept_until_the_snapshot_that_replaces_it_is_stored() {
-    let Store { state: mut from, .. } = Store::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { state: mut from, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
     from.apply(notes(0..40)).await.unwrap();
     let built = build(&mut from).await;
     for installed in [false, true] {
@@ -199,7 +199,7 @@ async fn the_log_is_kept_until_the_snapshot_that_replaces_it_is_stored() {
         let mut stale = note(2, "stale", "text");
         stale.log_id = id(5, 2);
         {
-            let Store { mut log, mut state } = Store::<Config, Notes>::memory(&disk).unwrap();
+            let RaftStore { mut log, mut state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
             append(&mut log, notes(0..2)).await.unwrap();
             append(&mut log, vec![stale.clone()]).await.unwrap();
             // openraft purges the log while the snapshot is being installed.
@@ -211,14 +211,14 @@ async fn the_log_is_kept_until_the_snapshot_that_replaces_it_is_stored() {
                 state.install_snapshot(&built.meta, body).await.unwrap();
             }
         }
-        disk.crash(Crash::KeepUnsynced);
-        let Store { mut log, state } = Store::<Config, Notes>::memory(&disk).unwrap();
+        disk.crash(CrashMode::KeepUnsynced);
+        let RaftStore { mut log, state } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
         assert_eq!(state.last_applied(), installed.then_some(id(1, 39)));
         let last = if installed { id(1, 39) } else { stale.log_id };
         assert_eq!(log.last_log_id(), Some(last));
         append(&mut log, notes(last.index + 1..last.index + 3)).await.unwrap();
         drop((log, state));
-        let Store { log, .. } = Store::<Config, Notes>::memory(&disk).unwrap();
+        let RaftStore { log, .. } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
         assert_eq!(log.last_log_id(), Some(id(1, last.index + 2)));
     }
 }
@@ -226,7 +226,7 @@ async fn the_log_is_kept_until_the_snapshot_that_replaces_it_is_stored() {
 #[tokio::test(flavor = "multi_thread")]
 async fn there_is_always_a_newest_snapshot_while_others_replace_it() {
     let directory = TempDir::new().unwrap();
-    let Store { mut state, .. } = open(directory.path()).unwrap();
+    let RaftStore { mut state, .. } = open(directory.path()).unwrap();
     state.apply(notes(0..1)).await.unwrap();
     build(&mut state).await;
     let mut builders = Vec::new();
@@ -249,18 +249,18 @@ async fn there_is_always_a_newest_snapshot_while_others_replace_it() {
 async fn a_snapshot_that_was_damaged_on_disk_is_detected_at_opening() {
     let disk = MemoryDisk::default();
     {
-        let Store { mut state, .. } = Store::<Config, Notes>::memory(&disk).unwrap();
+        let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&disk).unwrap();
         state.apply(notes(0..3)).await.unwrap();
         build(&mut state).await;
     }
     assert!(disk.snapshots.flip_bit(900));
-    let refused = Store::<Config, Notes>::memory(&disk).err().unwrap();
+    let refused = RaftStore::<Config, Notes>::memory(&disk).err().unwrap();
     assert!(matches!(refused, StoreError::Corrupt { what: "snapshot", .. }), "{refused}");
 }
 
 #[tokio::test]
 async fn a_snapshot_with_another_digest_than_its_writers_is_refused() {
-    let Store { mut state, .. } = Store::<Config, Notes>::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { mut state, .. } = RaftStore::<Config, Notes>::memory(&MemoryDisk::default()).unwrap();
     state.apply(notes(0..9)).await.unwrap();
     let Snapshot { meta, snapshot } = build(&mut state).await;
     let mut bytes = snapshot.read_at(0, usize::MAX).unwrap();
@@ -295,7 +295,7 @@ fn with_cells(empty: &SnapshotBody, cells: &[(&[u8], &[u8])]) -> Vec<u8> {
 
 #[tokio::test]
 async fn duplicate_cells_and_cells_out_of_order_are_refused() {
-    let Store { mut state, .. } = Store::memory(&MemoryDisk::default()).unwrap();
+    let RaftStore { mut state, .. } = RaftStore::memory(&MemoryDisk::default()).unwrap();
     let empty = build(&mut state).await;
     let a = (&b"a"[..], &b"1"[..]);
     let b = (&b"b"[..], &b"2"[..]);

@@ -1,9 +1,9 @@
 //! Runs openraft's own test suite for storage implementations.
 
-use crate::machine::{Config, ENGINES, Notes, directory_for_any_engine, open_with};
+use crate::state_machine::{Config, ENGINES, Notes, directory_for_any_engine, open_with};
 use openraft::StorageError;
 use openraft::testing::{StoreBuilder, Suite};
-use passquorum_storage::{EngineKind, LogStore, MemoryDisk, StateStore, Store};
+use passquorum_storage::{EngineKind, LogStore, MemoryDisk, RaftStore, StateStore};
 use tempfile::TempDir;
 
 type State = StateStore<Config, Notes>;
@@ -14,7 +14,7 @@ struct InMemory;
 impl StoreBuilder<Config, LogStore<Config>, State, TempDir> for OnDisk {
     async fn build(&self) -> Result<(TempDir, LogStore<Config>, State), StorageError<u64>> {
         let directory = directory_for_any_engine();
-        let Store { log, state } = open_with(directory.path(), self.0).unwrap();
+        let RaftStore { log, state } = open_with(directory.path(), self.0).unwrap();
         assert_eq!(log.engine().kind(), Some(self.0));
         Ok((directory, log, state))
     }
@@ -22,7 +22,7 @@ impl StoreBuilder<Config, LogStore<Config>, State, TempDir> for OnDisk {
 
 impl StoreBuilder<Config, LogStore<Config>, State> for InMemory {
     async fn build(&self) -> Result<((), LogStore<Config>, State), StorageError<u64>> {
-        let Store { log, state } = Store::memory(&MemoryDisk::default()).unwrap();
+        let RaftStore { log, state } = RaftStore::memory(&MemoryDisk::default()).unwrap();
         Ok(((), log, state))
     }
 }

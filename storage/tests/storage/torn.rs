@@ -8,14 +8,16 @@ use std::fs::File;
 use std::path::Path;
 use std::sync::Arc;
 
-use passquorum_storage::engine::{Batch, Crash, Durability, Engine, JournalEngine, MemoryEngine, SledEngine};
+use passquorum_storage::engine::{
+    CrashMode, Durability, JournalEngine, KvEngine, MemoryEngine, SledEngine, WriteBatch,
+};
 use proptest::prelude::*;
 use tempfile::TempDir;
 
 /// The size of the unit that a disk writes atomically.
 const SECTOR: usize = 512;
 
-fn open(directory: &Path, is_sled: bool) -> Box<dyn Engine> {
+fn open(directory: &Path, is_sled: bool) -> Box<dyn KvEngine> {
     let path = directory.join("engine");
     let lock = Arc::new(File::create(directory.join("LOCK")).unwrap());
     match (is_sled, path.exists()) {
@@ -26,8 +28,8 @@ fn open(directory: &Path, is_sled: bool) -> Box<dyn Engine> {
 }
 
 /// A batch with two keys that are far apart.
-fn batch(number: usize, size: usize) -> Batch {
-    let mut batch = Batch::default();
+fn batch(number: usize, size: usize) -> WriteBatch {
+    let mut batch = WriteBatch::default();
     for tag in [b'a', b'z'] {
         batch.put([&[tag], number.to_be_bytes().as_slice()].concat(), vec![number as u8 + 1; size]);
     }
@@ -35,7 +37,7 @@ fn batch(number: usize, size: usize) -> Batch {
 }
 
 /// Checks that the stored batches are complete and are the oldest ones. Returns their number.
-fn kept(engine: &dyn Engine, sizes: &[usize]) -> usize {
+fn kept(engine: &dyn KvEngine, sizes: &[usize]) -> usize {
     let has = |tag: u8, number: usize| {
         let value = engine.get(&[&[tag], number.to_be_bytes().as_slice()].concat()).unwrap();
         assert!(value.as_ref().is_none_or(|value| *value == vec![number as u8 + 1; sizes[number]]));
@@ -87,7 +89,7 @@ proptest! {
         let (live, torn) = (TempDir::new().unwrap(), TempDir::new().unwrap());
         let engine = open(live.path(), is_sled);
         // This data moves the damaged part to any place in the pieces by which the file grows.
-        let mut fill = Batch::default();
+        let mut fill = WriteBatch::default();
         (0..filler).for_each(|key| fill.put([b"f", key.to_be_bytes().as_slice()].concat(), vec![0; 4000]));
         engine.write(fill, Durability::Synced).unwrap();
         for (number, size) in sizes.iter().enumerate().take(synced.len()) {
@@ -132,7 +134,7 @@ proptest! {
         }
         let synced = if last_sync > sizes.len() { 0 } else { last_sync };
         prop_assert_eq!(engine.unsynced(), sizes.len() - synced);
-        engine.crash(Crash::KeepFirst(power));
+        engine.crash(CrashMode::KeepFirst(power));
         prop_assert_eq!(kept(&engine, &sizes), sizes.len().min(synced + power));
         prop_assert_eq!(engine.unsynced(), 0);
     }

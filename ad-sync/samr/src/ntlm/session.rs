@@ -11,50 +11,50 @@ use zeroize::{Zeroize as _, Zeroizing};
 
 pub(crate) const SIGNATURE_LENGTH: usize = 16;
 
-pub(super) type Key = Zeroizing<[u8; 16]>;
+pub(super) type NtlmKey = Zeroizing<[u8; 16]>;
 
-pub(super) fn hmac_md5(key: &Key, parts: &[&[u8]]) -> Key {
+pub(super) fn hmac_md5(key: &NtlmKey, parts: &[&[u8]]) -> NtlmKey {
     // HMAC pads a short key with zeros. With the padded key, its constructor cannot fail.
     let mut block = HmacKey::<Hmac<Md5>>::default();
     block.iter_mut().zip(key.iter()).for_each(|(to, from)| *to = *from);
     let mut mac = <Hmac<Md5> as Mac>::new(&block);
     block.as_mut_slice().zeroize();
     parts.iter().for_each(|part| mac.update(part));
-    Key::new(mac.finalize().into_bytes().into())
+    NtlmKey::new(mac.finalize().into_bytes().into())
 }
 
-fn rc4(key: &Key) -> Rc4<U16> {
+fn rc4(key: &NtlmKey) -> Rc4<U16> {
     Rc4::new((&**key).into())
 }
 
-pub(super) fn encrypt_key(with: &Key, key: &Key) -> [u8; 16] {
+pub(super) fn encrypt_key(with: &NtlmKey, key: &NtlmKey) -> [u8; 16] {
     let mut encrypted = **key;
     rc4(with).apply_keystream(&mut encrypted);
     encrypted
 }
 
 /// The keys and the message counter of one direction.
-struct Direction {
-    signing_key: Key,
+struct CipherState {
+    signing_key: NtlmKey,
     cipher: Rc4<U16>,
     sequence: u32,
 }
 
-impl Direction {
-    fn new(session_key: &Key, direction: &str) -> Self {
+impl CipherState {
+    fn new(session_key: &NtlmKey, direction: &str) -> Self {
         let derive = |purpose| {
             let constant = format!("session key to {direction} {purpose} key magic constant\0");
-            Key::new(Md5::new().chain_update(session_key).chain_update(constant).finalize().into())
+            NtlmKey::new(Md5::new().chain_update(session_key).chain_update(constant).finalize().into())
         };
         Self { signing_key: derive("signing"), cipher: rc4(&derive("sealing")), sequence: 0 }
     }
 
-    fn checksum(&self, [before, plain, after]: [&[u8]; 3]) -> Key {
+    fn checksum(&self, [before, plain, after]: [&[u8]; 3]) -> NtlmKey {
         hmac_md5(&self.signing_key, &[&self.sequence.to_le_bytes(), before, plain, after])
     }
 
     /// The checksum takes the key stream that follows the message's.
-    fn signature(&mut self, checksum: &Key) -> Vec<u8> {
+    fn signature(&mut self, checksum: &NtlmKey) -> Vec<u8> {
         let mut checksum: Vec<u8> = checksum.iter().copied().take(8).collect();
         self.cipher.apply_keystream(&mut checksum);
         let signature = [[1, 0, 0, 0].as_slice(), &checksum, &self.sequence.to_le_bytes()].concat();
@@ -63,16 +63,16 @@ impl Direction {
     }
 }
 
-pub(crate) struct Session {
-    sending: Direction,
-    receiving: Direction,
+pub(crate) struct NtlmSession {
+    sending: CipherState,
+    receiving: CipherState,
 }
 
-impl Session {
-    pub(super) fn new(key: &Key) -> Self {
+impl NtlmSession {
+    pub(super) fn new(key: &NtlmKey) -> Self {
         Self {
-            sending: Direction::new(key, "client-to-server"),
-            receiving: Direction::new(key, "server-to-client"),
+            sending: CipherState::new(key, "client-to-server"),
+            receiving: CipherState::new(key, "server-to-client"),
         }
     }
 

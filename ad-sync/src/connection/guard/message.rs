@@ -10,31 +10,31 @@ const OCTET_STRING: u8 = 0x04;
 const ENUMERATED: u8 = 0x0a;
 const SEQUENCE: u8 = 0x30;
 const SET: u8 = 0x31;
-const CONTROLS: u8 = 0xa0;
-const REFERRALS: u8 = 0xa3;
-const RESPONSE_NAME: u8 = 0x8a;
+const CONTROLS_TAG: u8 = 0xa0;
+const REFERRALS_TAG: u8 = 0xa3;
+const RESPONSE_NAME_TAG: u8 = 0x8a;
 /// The bits of a tag without its class and form.
-const NUMBER: u8 = 0x1f;
-const CONSTRUCTED: u8 = 0x20;
+const TAG_NUMBER_MASK: u8 = 0x1f;
+const CONSTRUCTED_BIT: u8 = 0x20;
 /// The library parses the value of this control (RFC 2696), so it is checked too.
-const PAGED_RESULTS: &[u8] = b"1.2.840.113556.1.4.319";
+const PAGED_RESULTS_OID: &[u8] = b"1.2.840.113556.1.4.319";
 
 /// Why a message is invalid.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub(in crate::connection) enum Flaw {
+pub(in crate::connection) enum LdapMessageError {
     #[error("the answer is cut short")]
     Truncated,
     #[error("the answer is too large")]
     TooLarge,
     #[error("the answer is not valid LDAP")]
-    Shape,
+    Malformed,
     #[error("the answer contains text that is not UTF-8")]
-    NotText,
+    InvalidUtf8,
 }
 
 /// The kind of a request, and so of its answers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(in crate::connection) enum Kind {
+pub(in crate::connection) enum LdapOperation {
     Bind,
     Search,
     Modify,
@@ -47,74 +47,74 @@ pub(in crate::connection) enum Kind {
 
 /// A well-formed answer.
 #[derive(Debug, PartialEq, Eq)]
-pub(in crate::connection) struct Answer {
+pub(in crate::connection) struct ResponseHeader {
     pub(in crate::connection) id: u32,
-    pub(in crate::connection) kind: Kind,
+    pub(in crate::connection) kind: LdapOperation,
     /// Whether it is the last answer to its request.
     pub(in crate::connection) is_last: bool,
 }
 
 /// How many more bytes encode the length of a message, by its first two bytes.
-pub(in crate::connection) fn length_bytes(head: &[u8]) -> Result<usize, Flaw> {
+pub(in crate::connection) fn length_bytes(head: &[u8]) -> Result<usize, LdapMessageError> {
     match head {
         [SEQUENCE, first] if *first < 0x80 => Ok(0),
         [SEQUENCE, 0x81..=0x84] => Ok(head.get(1).map_or(0, |first| usize::from(first & 0x7f))),
-        [SEQUENCE, _] => Err(Flaw::Shape),
-        [SEQUENCE] => Err(Flaw::Truncated),
-        _ => Err(Flaw::Shape),
+        [SEQUENCE, _] => Err(LdapMessageError::Malformed),
+        [SEQUENCE] => Err(LdapMessageError::Truncated),
+        _ => Err(LdapMessageError::Malformed),
     }
 }
 
 /// The length of the content, by the header before it.
-pub(in crate::connection) fn content_length(head: &[u8], most: usize) -> Result<usize, Flaw> {
+pub(in crate::connection) fn content_length(head: &[u8], most: usize) -> Result<usize, LdapMessageError> {
     let (_, length, _) = header(head)?;
-    if length > most { Err(Flaw::TooLarge) } else { Ok(length) }
+    if length > most { Err(LdapMessageError::TooLarge) } else { Ok(length) }
 }
 
 /// The request's id and kind; no kind when the request gets no answer.
-pub(in crate::connection) fn request(whole: &[u8]) -> Result<(u32, Option<Kind>), Flaw> {
-    let mut reader = Reader::of(whole);
+pub(in crate::connection) fn request(whole: &[u8]) -> Result<(u32, Option<LdapOperation>), LdapMessageError> {
+    let mut reader = BerReader::of(whole);
     let mut message = reader.constructed(SEQUENCE)?;
     let id = message.number(INTEGER)?;
     let (tag, _) = message.next()?;
     let kind = match tag {
-        0x60 => Some(Kind::Bind),
-        0x63 => Some(Kind::Search),
-        0x66 => Some(Kind::Modify),
-        0x68 => Some(Kind::Add),
-        0x4a => Some(Kind::Delete),
-        0x6c => Some(Kind::Rename),
-        0x6e => Some(Kind::Compare),
-        0x77 => Some(Kind::Extended),
+        0x60 => Some(LdapOperation::Bind),
+        0x63 => Some(LdapOperation::Search),
+        0x66 => Some(LdapOperation::Modify),
+        0x68 => Some(LdapOperation::Add),
+        0x4a => Some(LdapOperation::Delete),
+        0x6c => Some(LdapOperation::Rename),
+        0x6e => Some(LdapOperation::Compare),
+        0x77 => Some(LdapOperation::Extended),
         _ => None,
     };
     Ok((id, kind))
 }
 
 /// Checks a whole answer.
-pub(in crate::connection) fn answer(whole: &[u8]) -> Result<Answer, Flaw> {
-    let mut reader = Reader::of(whole);
+pub(in crate::connection) fn answer(whole: &[u8]) -> Result<ResponseHeader, LdapMessageError> {
+    let mut reader = BerReader::of(whole);
     let mut message = reader.constructed(SEQUENCE)?;
     let id = message.number(INTEGER)?;
     // An unsolicited answer needs no further check: it ends the connection. Those of Windows do not keep to the
     // grammar.
     if id == 0 {
-        return Ok(Answer { id, kind: Kind::Extended, is_last: true });
+        return Ok(ResponseHeader { id, kind: LdapOperation::Extended, is_last: true });
     }
     let (tag, content) = message.next()?;
     let mut inner = message.inside(content);
     let (kind, is_last) = match tag {
-        0x64 => (Kind::Search, false),
-        0x73 => (Kind::Search, false),
-        0x65 => (Kind::Search, true),
-        0x61 => (Kind::Bind, true),
-        0x67 => (Kind::Modify, true),
-        0x69 => (Kind::Add, true),
-        0x6b => (Kind::Delete, true),
-        0x6d => (Kind::Rename, true),
-        0x6f => (Kind::Compare, true),
-        0x78 => (Kind::Extended, true),
-        _ => return Err(Flaw::Shape),
+        0x64 => (LdapOperation::Search, false),
+        0x73 => (LdapOperation::Search, false),
+        0x65 => (LdapOperation::Search, true),
+        0x61 => (LdapOperation::Bind, true),
+        0x67 => (LdapOperation::Modify, true),
+        0x69 => (LdapOperation::Add, true),
+        0x6b => (LdapOperation::Delete, true),
+        0x6d => (LdapOperation::Rename, true),
+        0x6f => (LdapOperation::Compare, true),
+        0x78 => (LdapOperation::Extended, true),
+        _ => return Err(LdapMessageError::Malformed),
     };
     match tag {
         0x64 => inner.entry()?,
@@ -126,16 +126,16 @@ pub(in crate::connection) fn answer(whole: &[u8]) -> Result<Answer, Flaw> {
     message.controls()?;
     message.end()?;
     reader.end()?;
-    Ok(Answer { id, kind, is_last })
+    Ok(ResponseHeader { id, kind, is_last })
 }
 
 /// Reads the elements of a constructed element one by one.
-struct Reader<'a> {
+struct BerReader<'a> {
     rest: &'a [u8],
     budget: usize,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> BerReader<'a> {
     fn of(whole: &'a [u8]) -> Self {
         Self { rest: whole, budget: MAX_ELEMENTS }
     }
@@ -144,28 +144,32 @@ impl<'a> Reader<'a> {
         Self { rest: content, budget: self.budget }
     }
 
-    fn next(&mut self) -> Result<(u8, &'a [u8]), Flaw> {
-        self.budget = self.budget.checked_sub(1).ok_or(Flaw::TooLarge)?;
+    fn next(&mut self) -> Result<(u8, &'a [u8]), LdapMessageError> {
+        self.budget = self.budget.checked_sub(1).ok_or(LdapMessageError::TooLarge)?;
         let (tag, length, rest) = header(self.rest)?;
-        let (content, rest) = rest.split_at_checked(length).ok_or(Flaw::Truncated)?;
+        let (content, rest) = rest.split_at_checked(length).ok_or(LdapMessageError::Truncated)?;
         self.rest = rest;
         Ok((tag, content))
     }
 
-    fn expect(&mut self, tag: u8) -> Result<&'a [u8], Flaw> {
+    fn expect(&mut self, tag: u8) -> Result<&'a [u8], LdapMessageError> {
         match self.next()? {
             (found, content) if found == tag => Ok(content),
-            _ => Err(Flaw::Shape),
+            _ => Err(LdapMessageError::Malformed),
         }
     }
 
-    fn constructed(&mut self, tag: u8) -> Result<Self, Flaw> {
+    fn constructed(&mut self, tag: u8) -> Result<Self, LdapMessageError> {
         let content = self.expect(tag)?;
         Ok(self.inside(content))
     }
 
     /// Reads each element of a constructed element, and subtracts their number from this reader's budget.
-    fn each(&mut self, tag: u8, mut step: impl FnMut(&mut Self) -> Result<(), Flaw>) -> Result<(), Flaw> {
+    fn each(
+        &mut self,
+        tag: u8,
+        mut step: impl FnMut(&mut Self) -> Result<(), LdapMessageError>,
+    ) -> Result<(), LdapMessageError> {
         let mut inner = self.constructed(tag)?;
         while !inner.rest.is_empty() {
             step(&mut inner)?;
@@ -175,21 +179,21 @@ impl<'a> Reader<'a> {
     }
 
     /// A non-negative number of at most four bytes.
-    fn number(&mut self, tag: u8) -> Result<u32, Flaw> {
+    fn number(&mut self, tag: u8) -> Result<u32, LdapMessageError> {
         let bytes = self.expect(tag)?;
         match bytes {
             [first, ..] if bytes.len() <= 4 && *first < 0x80 => {
                 Ok(bytes.iter().fold(0, |number, byte| (number << 8) | u32::from(*byte)))
             }
-            _ => Err(Flaw::Shape),
+            _ => Err(LdapMessageError::Malformed),
         }
     }
 
-    fn text(&mut self) -> Result<(), Flaw> {
-        std::str::from_utf8(self.expect(OCTET_STRING)?).map(|_| ()).map_err(|_| Flaw::NotText)
+    fn text(&mut self) -> Result<(), LdapMessageError> {
+        std::str::from_utf8(self.expect(OCTET_STRING)?).map(|_| ()).map_err(|_| LdapMessageError::InvalidUtf8)
     }
 
-    fn texts(&mut self) -> Result<(), Flaw> {
+    fn texts(&mut self) -> Result<(), LdapMessageError> {
         while !self.rest.is_empty() {
             self.text()?;
         }
@@ -197,7 +201,7 @@ impl<'a> Reader<'a> {
     }
 
     /// `SearchResultEntry`: the name, and attributes whose values may be any bytes.
-    fn entry(&mut self) -> Result<(), Flaw> {
+    fn entry(&mut self) -> Result<(), LdapMessageError> {
         self.text()?;
         self.each(SEQUENCE, |attributes| {
             attributes.each(SEQUENCE, |attribute| {
@@ -210,17 +214,17 @@ impl<'a> Reader<'a> {
     }
 
     /// `LDAPResult`, with the fields that answers of some kinds add. The library tells these by the number of their tag alone.
-    fn result(&mut self) -> Result<(), Flaw> {
+    fn result(&mut self) -> Result<(), LdapMessageError> {
         self.number(ENUMERATED)?;
         self.text()?;
         self.text()?;
         while let Some(tag) = self.rest.first().copied() {
-            if tag == REFERRALS {
-                self.each(REFERRALS, |urls| urls.text())?;
-            } else if tag & CONSTRUCTED != 0 || tag & NUMBER == REFERRALS & NUMBER {
-                return Err(Flaw::Shape);
-            } else if tag & NUMBER == RESPONSE_NAME & NUMBER {
-                std::str::from_utf8(self.next()?.1).map_err(|_| Flaw::NotText)?;
+            if tag == REFERRALS_TAG {
+                self.each(REFERRALS_TAG, |urls| urls.text())?;
+            } else if tag & CONSTRUCTED_BIT != 0 || tag & TAG_NUMBER_MASK == REFERRALS_TAG & TAG_NUMBER_MASK {
+                return Err(LdapMessageError::Malformed);
+            } else if tag & TAG_NUMBER_MASK == RESPONSE_NAME_TAG & TAG_NUMBER_MASK {
+                std::str::from_utf8(self.next()?.1).map_err(|_| LdapMessageError::InvalidUtf8)?;
             } else {
                 self.next()?;
             }
@@ -228,54 +232,54 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    fn controls(&mut self) -> Result<(), Flaw> {
+    fn controls(&mut self) -> Result<(), LdapMessageError> {
         if self.rest.is_empty() {
             return Ok(());
         }
-        self.each(CONTROLS, |controls| {
+        self.each(CONTROLS_TAG, |controls| {
             controls.each(SEQUENCE, |control| {
                 let oid = control.expect(OCTET_STRING)?;
-                std::str::from_utf8(oid).map_err(|_| Flaw::NotText)?;
+                std::str::from_utf8(oid).map_err(|_| LdapMessageError::InvalidUtf8)?;
                 if control.rest.first() == Some(&BOOLEAN) && control.next()?.1.len() != 1 {
-                    return Err(Flaw::Shape);
+                    return Err(LdapMessageError::Malformed);
                 }
                 if !control.rest.is_empty() {
                     let value = control.expect(OCTET_STRING)?;
-                    if oid == PAGED_RESULTS {
+                    if oid == PAGED_RESULTS_OID {
                         let mut page = control.inside(value).constructed(SEQUENCE)?;
                         page.number(INTEGER)?;
                         page.expect(OCTET_STRING)?;
                         page.end()?;
                     }
-                } else if oid == PAGED_RESULTS {
-                    return Err(Flaw::Shape);
+                } else if oid == PAGED_RESULTS_OID {
+                    return Err(LdapMessageError::Malformed);
                 }
                 control.end()
             })
         })
     }
 
-    fn end(&self) -> Result<(), Flaw> {
-        if self.rest.is_empty() { Ok(()) } else { Err(Flaw::Shape) }
+    fn end(&self) -> Result<(), LdapMessageError> {
+        if self.rest.is_empty() { Ok(()) } else { Err(LdapMessageError::Malformed) }
     }
 }
 
 /// Splits off tag and length. Lengths are definite (RFC 4511, 5.1). Long forms may be longer than needed, as those of
 /// Windows are.
-fn header(bytes: &[u8]) -> Result<(u8, usize, &[u8]), Flaw> {
-    let (&tag, rest) = bytes.split_first().ok_or(Flaw::Truncated)?;
-    let (&first, rest) = rest.split_first().ok_or(Flaw::Truncated)?;
-    if tag & NUMBER == NUMBER {
-        return Err(Flaw::Shape);
+fn header(bytes: &[u8]) -> Result<(u8, usize, &[u8]), LdapMessageError> {
+    let (&tag, rest) = bytes.split_first().ok_or(LdapMessageError::Truncated)?;
+    let (&first, rest) = rest.split_first().ok_or(LdapMessageError::Truncated)?;
+    if tag & TAG_NUMBER_MASK == TAG_NUMBER_MASK {
+        return Err(LdapMessageError::Malformed);
     }
     if first < 0x80 {
         return Ok((tag, usize::from(first), rest));
     }
     let count = usize::from(first & 0x7f);
     if !(1..=4).contains(&count) {
-        return Err(Flaw::Shape);
+        return Err(LdapMessageError::Malformed);
     }
-    let (digits, rest) = rest.split_at_checked(count).ok_or(Flaw::Truncated)?;
+    let (digits, rest) = rest.split_at_checked(count).ok_or(LdapMessageError::Truncated)?;
     let length = digits.iter().fold(0_usize, |length, digit| (length << 8) | usize::from(*digit));
     Ok((tag, length, rest))
 }
@@ -312,38 +316,40 @@ mod tests {
     #[test]
     fn well_formed_answers_pass_whatever_bytes_a_value_has() {
         let is_last = |whole: &[u8]| answer(whole).map(|answer| (answer.id, answer.kind, answer.is_last));
-        assert_eq!(is_last(&entry(b"CN=a", b"\xff\x00")), Ok((7, Kind::Search, false)));
-        assert_eq!(is_last(&done(&[])), Ok((7, Kind::Search, true)));
+        assert_eq!(is_last(&entry(b"CN=a", b"\xff\x00")), Ok((7, LdapOperation::Search, false)));
+        assert_eq!(is_last(&done(&[])), Ok((7, LdapOperation::Search, true)));
         let page = element(SEQUENCE, &[vec![2, 1, 0], text(b"cookie")]);
-        let paged = |value| element(CONTROLS, &[element(SEQUENCE, &[text(PAGED_RESULTS), value])]);
-        assert_eq!(is_last(&done(&[paged(text(&page))])), Ok((7, Kind::Search, true)));
-        assert_eq!(answer(&done(&[paged(text(b"no page"))])), Err(Flaw::Truncated));
-        let referral =
-            element(0x65, &[vec![10, 1, 10], text(b""), text(b""), element(REFERRALS, &[text(b"ldap://x")])]);
-        assert_eq!(is_last(&message(referral, &[])), Ok((7, Kind::Search, true)));
+        let paged = |value| element(CONTROLS_TAG, &[element(SEQUENCE, &[text(PAGED_RESULTS_OID), value])]);
+        assert_eq!(is_last(&done(&[paged(text(&page))])), Ok((7, LdapOperation::Search, true)));
+        assert_eq!(answer(&done(&[paged(text(b"no page"))])), Err(LdapMessageError::Truncated));
+        let referral = element(
+            0x65,
+            &[vec![10, 1, 10], text(b""), text(b""), element(REFERRALS_TAG, &[text(b"ldap://x")])],
+        );
+        assert_eq!(is_last(&message(referral, &[])), Ok((7, LdapOperation::Search, true)));
     }
 
     #[test]
     fn answers_on_which_the_library_would_panic_are_refused() {
-        assert_eq!(answer(&entry(b"CN=\xff", b"")), Err(Flaw::NotText));
-        assert_eq!(answer(&message(element(0x79, &[]), &[])), Err(Flaw::Shape));
-        assert_eq!(answer(&message(element(0x65, &[]), &[])), Err(Flaw::Truncated));
-        assert_eq!(answer(&message(vec![0x65, 0x80, 0, 0], &[])), Err(Flaw::Shape));
+        assert_eq!(answer(&entry(b"CN=\xff", b"")), Err(LdapMessageError::InvalidUtf8));
+        assert_eq!(answer(&message(element(0x79, &[]), &[])), Err(LdapMessageError::Malformed));
+        assert_eq!(answer(&message(element(0x65, &[]), &[])), Err(LdapMessageError::Truncated));
+        assert_eq!(answer(&message(vec![0x65, 0x80, 0, 0], &[])), Err(LdapMessageError::Malformed));
         let with = |field: Vec<u8>| {
             answer(&message(element(0x65, &[vec![10, 1, 0], text(b""), text(b""), field]), &[]))
         };
-        assert_eq!(with(vec![0x03, 0]), Err(Flaw::Shape));
-        assert_eq!(with(vec![RESPONSE_NAME, 1, 0xff]), Err(Flaw::NotText));
-        assert!(with(vec![RESPONSE_NAME, 1, b'1']).is_ok() && with(vec![0x87, 1, 0xff]).is_ok());
+        assert_eq!(with(vec![0x03, 0]), Err(LdapMessageError::Malformed));
+        assert_eq!(with(vec![RESPONSE_NAME_TAG, 1, 0xff]), Err(LdapMessageError::InvalidUtf8));
+        assert!(with(vec![RESPONSE_NAME_TAG, 1, b'1']).is_ok() && with(vec![0x87, 1, 0xff]).is_ok());
         let deep = (0..50_000).fold(Vec::new(), |inner: Vec<u8>, _| {
             if inner.len() < 100_000 { element(SEQUENCE, &[inner]) } else { inner }
         });
-        assert_eq!(answer(&message(deep.clone(), &[])), Err(Flaw::Shape));
-        assert_eq!(answer(&done(&[deep])), Err(Flaw::Shape));
+        assert_eq!(answer(&message(deep.clone(), &[])), Err(LdapMessageError::Malformed));
+        assert_eq!(answer(&done(&[deep])), Err(LdapMessageError::Malformed));
         let many = vec![vec![OCTET_STRING, 0]; MAX_ELEMENTS];
         let attribute = element(SEQUENCE, &[text(b"member"), element(SET, &many)]);
         let many = element(0x64, &[text(b"CN=a"), element(SEQUENCE, &[attribute])]);
-        assert_eq!(answer(&message(many, &[])), Err(Flaw::TooLarge));
+        assert_eq!(answer(&message(many, &[])), Err(LdapMessageError::TooLarge));
     }
 
     proptest! {

@@ -10,9 +10,9 @@ use sha2::{Digest as _, Sha256, Sha384, Sha512};
 use std::sync::LazyLock;
 
 /// The bytes of a scalar of the curve.
-const NUMBER: usize = 66;
+const SCALAR_LEN: usize = 66;
 
-type Algorithm = &'static dyn SignatureVerificationAlgorithm;
+type VerificationAlgorithm = &'static dyn SignatureVerificationAlgorithm;
 
 #[derive(Debug)]
 struct EcdsaP521 {
@@ -20,11 +20,11 @@ struct EcdsaP521 {
     hash: fn(&[u8]) -> Vec<u8>,
 }
 
-static SHA256: EcdsaP521 =
+static P521_SHA256: EcdsaP521 =
     EcdsaP521 { signature: alg_id::ECDSA_SHA256, hash: |message| Sha256::digest(message).to_vec() };
-static SHA384: EcdsaP521 =
+static P521_SHA384: EcdsaP521 =
     EcdsaP521 { signature: alg_id::ECDSA_SHA384, hash: |message| Sha384::digest(message).to_vec() };
-static SHA512: EcdsaP521 =
+static P521_SHA512: EcdsaP521 =
     EcdsaP521 { signature: alg_id::ECDSA_SHA512, hash: |message| Sha512::digest(message).to_vec() };
 
 impl SignatureVerificationAlgorithm for EcdsaP521 {
@@ -37,7 +37,7 @@ impl SignatureVerificationAlgorithm for EcdsaP521 {
         let key = VerifyingKey::from_sec1_bytes(public_key).map_err(|_| InvalidSignature)?;
         let signature = Signature::from_der(signature).map_err(|_| InvalidSignature)?;
         // A hash is shorter than a scalar of this curve, so zeros are put before it.
-        let mut number = [0; NUMBER];
+        let mut number = [0; SCALAR_LEN];
         let hash = (self.hash)(message);
         number.iter_mut().rev().zip(hash.iter().rev()).for_each(|(to, from)| *to = *from);
         key.verify_prehash(&number, &signature).map_err(|_| InvalidSignature)
@@ -52,24 +52,29 @@ impl SignatureVerificationAlgorithm for EcdsaP521 {
     }
 }
 
-static ALL: LazyLock<Vec<Algorithm>> = LazyLock::new(|| {
+static ALL_ALGORITHMS: LazyLock<Vec<VerificationAlgorithm>> = LazyLock::new(|| {
     let known = rustls::crypto::ring::default_provider().signature_verification_algorithms;
-    let more: [Algorithm; 3] = [&SHA256, &SHA384, &SHA512];
+    let more: [VerificationAlgorithm; 3] = [&P521_SHA256, &P521_SHA384, &P521_SHA512];
     known.all.iter().copied().chain(more).collect()
 });
 
-static IN_ONE: [Algorithm; 1] = [&SHA512];
+static P521_SCHEME_ALGORITHMS: [VerificationAlgorithm; 1] = [&P521_SHA512];
 
-static IN_HANDSHAKES: LazyLock<Vec<(SignatureScheme, &'static [Algorithm])>> = LazyLock::new(|| {
-    let known = rustls::crypto::ring::default_provider().signature_verification_algorithms;
-    let more: (SignatureScheme, &'static [Algorithm]) = (SignatureScheme::ECDSA_NISTP521_SHA512, &IN_ONE);
-    known.mapping.iter().copied().chain([more]).collect()
-});
+static HANDSHAKE_SCHEMES: LazyLock<Vec<(SignatureScheme, &'static [VerificationAlgorithm])>> =
+    LazyLock::new(|| {
+        let known = rustls::crypto::ring::default_provider().signature_verification_algorithms;
+        let more: (SignatureScheme, &'static [VerificationAlgorithm]) =
+            (SignatureScheme::ECDSA_NISTP521_SHA512, &P521_SCHEME_ALGORITHMS);
+        known.mapping.iter().copied().chain([more]).collect()
+    });
 
 /// The default cryptography provider, with signatures over this curve added.
 pub(super) fn provider() -> CryptoProvider {
     CryptoProvider {
-        signature_verification_algorithms: WebPkiSupportedAlgorithms { all: &ALL, mapping: &IN_HANDSHAKES },
+        signature_verification_algorithms: WebPkiSupportedAlgorithms {
+            all: &ALL_ALGORITHMS,
+            mapping: &HANDSHAKE_SCHEMES,
+        },
         ..rustls::crypto::ring::default_provider()
     }
 }

@@ -1,15 +1,15 @@
 //! Membership in a group is direct, through other groups, or as the primary group, which is in no `member` attribute.
 
 use super::security::Sid;
-use crate::connection::{Connection, Entry, MAX_PAGE, dn_of, filter};
-use crate::error::Fault;
+use crate::connection::{LdapConnection, LdapEntry, MAX_PAGE_SIZE, dn_of, filter};
+use crate::error::LdapRequestError;
 use crate::users::identity;
 use crate::users::scope::object;
 use futures::future::{join, join_all};
 use ldap3::Scope;
 use passquorum_domain::directory::{DistinguishedName, ObjectGuid};
-use passquorum_domain::policy::scope::Belonging;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::policy::scope::ScopeMemberships;
+use passquorum_domain::ports::DirectoryErrorKind;
 use std::collections::BTreeSet;
 
 /// The user's security groups, also nested and primary ones. It needs a right to read it, and a global catalog.
@@ -25,9 +25,12 @@ const PROTECTED_BUILTIN_RIDS: &[u32] = &[544, 548, 549, 550, 551, 552];
 
 /// A filter for the members of a group: direct ones, those of groups in it, and those whose primary group is one of
 /// these.
-pub(crate) async fn members(connection: &Connection, group: &DistinguishedName) -> Result<String, Fault> {
-    let object = connection.read(group.as_str(), filter::ANY, &["objectSid"]).await?;
-    let object = object.ok_or(Fault::Because(DirectoryReason::NotFound))?;
+pub(crate) async fn members(
+    connection: &LdapConnection,
+    group: &DistinguishedName,
+) -> Result<String, LdapRequestError> {
+    let object = connection.read(group.as_str(), filter::ANY_OBJECT, &["objectSid"]).await?;
+    let object = object.ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?;
     let chain = filter::member_in_chain(group);
     let inside = filter::groups_that(&chain);
     let inside = connection.search_all(connection.domain(), &inside, &["objectSid"]).await?;
@@ -38,14 +41,14 @@ pub(crate) async fn members(connection: &Connection, group: &DistinguishedName) 
 
 /// Takes one round trip, unless `tokenGroups` is hidden or the user is not found in a distribution group.
 pub(crate) async fn of_user(
-    connection: &Connection,
+    connection: &LdapConnection,
     guid: ObjectGuid,
     groups: &[DistinguishedName],
-) -> Result<Belonging, Fault> {
+) -> Result<ScopeMemberships, LdapRequestError> {
     let reads = join_all(groups.iter().map(|group| read_group(connection, guid, group)));
     let (user, found) = join(read_user(connection, guid), reads).await;
     let user = user?;
-    let found = found.into_iter().collect::<Result<Vec<_>, Fault>>()?;
+    let found = found.into_iter().collect::<Result<Vec<_>, LdapRequestError>>()?;
     let mut sids = token_of(&user);
     let token_suffices = found.iter().flatten().all(|group| group.is_security || group.is_in_chain);
     if !token_suffices || user.values(TOKEN_GROUPS).is_empty() {
@@ -53,7 +56,7 @@ pub(crate) async fn of_user(
     }
     let is_marked = user.number("adminCount").is_some_and(|count| count != 0);
     let is_protected = is_marked || sids.iter().any(|sid| is_protected_sid(sid));
-    let mut belonging = Belonging { is_protected, ..Belonging::default() };
+    let mut belonging = ScopeMemberships { is_protected, ..ScopeMemberships::default() };
     for (name, group) in groups.iter().zip(found) {
         belonging.add(name, group.map(|group| group.is_in_chain || sids.contains(&group.sid)));
     }
@@ -61,7 +64,10 @@ pub(crate) async fn of_user(
 }
 
 /// The security identifiers of the user and of their groups.
-pub(super) async fn read_token(connection: &Connection, guid: ObjectGuid) -> Result<BTreeSet<Sid>, Fault> {
+pub(super) async fn read_token(
+    connection: &LdapConnection,
+    guid: ObjectGuid,
+) -> Result<BTreeSet<Sid>, LdapRequestError> {
     let user = read_user(connection, guid).await?;
     let mut sids = token_of(&user);
     if user.values(TOKEN_GROUPS).is_empty() {
@@ -78,13 +84,13 @@ struct QueriedGroup {
 }
 
 async fn read_group(
-    connection: &Connection,
+    connection: &LdapConnection,
     user: ObjectGuid,
     group: &DistinguishedName,
-) -> Result<Option<QueriedGroup>, Fault> {
+) -> Result<Option<QueriedGroup>, LdapRequestError> {
     let user = dn_of(user);
     let chain = filter::member_in_chain(group);
-    let entry = object(connection, group, filter::ANY, &["objectSid", "groupType"]);
+    let entry = object(connection, group, filter::ANY_OBJECT, &["objectSid", "groupType"]);
     let (entry, member) = join(entry, connection.read(&user, &chain, &["objectGUID"])).await;
     // A controller may refuse a filter that names no object.
     let Some(entry) = entry? else { return Ok(None) };
@@ -95,27 +101,30 @@ async fn read_group(
     }))
 }
 
-async fn read_user(connection: &Connection, guid: ObjectGuid) -> Result<Entry, Fault> {
-    const STORED: &[&str] = &["objectSid", "primaryGroupID", "adminCount"];
-    let attributes = [STORED, &[TOKEN_GROUPS]].concat();
+async fn read_user(connection: &LdapConnection, guid: ObjectGuid) -> Result<LdapEntry, LdapRequestError> {
+    const STORED_ATTRS: &[&str] = &["objectSid", "primaryGroupID", "adminCount"];
+    let attributes = [STORED_ATTRS, &[TOKEN_GROUPS]].concat();
     match identity::read(connection, guid, &attributes).await {
-        Err(Fault::Refused(_)) => identity::read(connection, guid, STORED).await,
+        Err(LdapRequestError::Refused(_)) => identity::read(connection, guid, STORED_ATTRS).await,
         result => result,
     }
 }
 
-fn token_of(user: &Entry) -> BTreeSet<Sid> {
+fn token_of(user: &LdapEntry) -> BTreeSet<Sid> {
     let sids = user.values("objectSid").into_iter().chain(user.values(TOKEN_GROUPS));
     sids.map(<[u8]>::to_vec).chain(primary_sid(user)).collect()
 }
 
-fn primary_sid(user: &Entry) -> Option<Sid> {
+fn primary_sid(user: &LdapEntry) -> Option<Sid> {
     Some(sibling(user.values("objectSid").pop()?, user.number("primaryGroupID")?.try_into().ok()?))
 }
 
 /// Finds the user's groups by their lists of members, level by level. `memberOf` would not do: where the access account may not read
 /// it, the controller treats it as empty (MS-ADTS 3.1.1.4.3), and members of a denied group would get in.
-async fn search_groups(connection: &Connection, user: &Entry) -> Result<BTreeSet<Sid>, Fault> {
+async fn search_groups(
+    connection: &LdapConnection,
+    user: &LdapEntry,
+) -> Result<BTreeSet<Sid>, LdapRequestError> {
     let mut terms = vec![filter::equal("member", user.dn())];
     terms.extend(primary_sid(user).as_deref().map(filter::with_sid));
     let mut visited = BTreeSet::from([user.dn().to_owned()]);
@@ -123,10 +132,11 @@ async fn search_groups(connection: &Connection, user: &Entry) -> Result<BTreeSet
     while !terms.is_empty() {
         let batch = terms.split_off(terms.len().saturating_sub(MAX_FILTER_TERMS));
         let filter = filter::groups_that(&filter::any_of(batch.into_iter()));
-        let groups =
-            connection.search(connection.domain(), Scope::Subtree, &filter, &["objectSid"], MAX_PAGE).await?;
-        if i32::try_from(groups.len()) == Ok(MAX_PAGE) {
-            return Err(Fault::Because(DirectoryReason::SizeLimit));
+        let groups = connection
+            .search(connection.domain(), Scope::Subtree, &filter, &["objectSid"], MAX_PAGE_SIZE)
+            .await?;
+        if i32::try_from(groups.len()) == Ok(MAX_PAGE_SIZE) {
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::SizeLimit));
         }
         for group in groups {
             if visited.insert(group.dn().to_owned()) {

@@ -4,34 +4,36 @@
 //! Replacing the value is a reset. Deleting the old and adding the new value in one modification is a change.
 
 use super::password_rules;
-use super::security::{self, CONTROL_ACCESS, Descriptor, Grant, USER_CLASS};
-use super::state::{DISABLED, NEVER_DEMANDED};
-use crate::connection::{Change, Connection, Entry, NO_SUCH_OBJECT, POLICY_HINTS, dn_of};
-use crate::error::{self, Fault};
+use super::security::{self, AccessDecision, CONTROL_ACCESS, SecurityDescriptor, USER_CLASS};
+use super::state::{ACCOUNT_DISABLED, NEVER_EXPIRES_FLAGS};
+use crate::connection::{
+    AttributeChange, LdapConnection, LdapEntry, NO_SUCH_OBJECT, POLICY_HINTS_OID, dn_of,
+};
+use crate::error::{self, LdapRequestError};
 use crate::pool::ControllerLease;
-use crate::users::dialect::{Dialect, Origin};
+use crate::users::dialect::{LdapDialect, ResponseOrigin};
 use crate::users::{find, identity};
 use futures::future::{join, ready};
 use ldap3::Scope;
 use ldap3::controls::RawControl;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::directory::ObjectGuid;
-use passquorum_domain::ports::{DirectoryReason, PasswordCheck, PasswordOwner, ResetOptions};
+use passquorum_domain::ports::{DirectoryErrorKind, PasswordCheck, PasswordOwner, ResetOptions};
 use uuid::{Uuid, uuid};
 
-const CONTROL: &str = "userAccountControl";
+const ACCOUNT_CONTROL_ATTR: &str = "userAccountControl";
 
 /// User-Change-Password.
-pub(crate) const CHANGE_PASSWORD: Uuid = uuid!("ab721a53-1e2f-11d0-9819-00aa0040529b");
+pub(crate) const CHANGE_PASSWORD_RIGHT: Uuid = uuid!("ab721a53-1e2f-11d0-9819-00aa0040529b");
 /// Everyone, Principal Self and Authenticated Users (MS-DTYP 2.4.2.4).
-pub(super) const ANY_USER: [[u8; 12]; 3] = [
+pub(super) const ANY_USER_SIDS: [[u8; 12]; 3] = [
     [1, 1, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0],
     [1, 1, 0, 0, 0, 0, 0, 5, 10, 0, 0, 0],
     [1, 1, 0, 0, 0, 0, 0, 5, 11, 0, 0, 0],
 ];
 
 /// `SEQUENCE { INTEGER 1 }`: the reset must obey the history and the minimum age too.
-const ENFORCE: [u8; 5] = [0x30, 0x03, 0x02, 0x01, 0x01];
+const POLICY_HINTS_ENFORCE: [u8; 5] = [0x30, 0x03, 0x02, 0x01, 0x01];
 
 /// Checks a password by a bind as the user, with the present DN of the user's object.
 ///
@@ -41,35 +43,35 @@ pub(crate) async fn check(
     lease: &ControllerLease<'_>,
     guid: ObjectGuid,
     password: &Password,
-) -> Result<PasswordCheck, Fault> {
+) -> Result<PasswordCheck, LdapRequestError> {
     let entry = identity::read(&lease.connection, guid, &["objectGUID"]).await?;
     let (answer, _) = lease.bind_as(entry.dn(), password.expose()).await?;
-    error::password_verdict(&answer).ok_or(Fault::Refused(answer))
+    error::password_verdict(&answer).ok_or(LdapRequestError::Refused(answer))
 }
 
 pub(crate) async fn reset(
-    connection: &Connection,
+    connection: &LdapConnection,
     guid: ObjectGuid,
     new: &Password,
     options: ResetOptions,
-) -> Result<(), Fault> {
+) -> Result<(), LdapRequestError> {
     let mut controls = Vec::new();
     if connection.offers_policy_hints() && obeys_history(connection, guid, options).await? {
-        let value = Some(ENFORCE.to_vec());
-        controls.push(RawControl { ctype: POLICY_HINTS.to_owned(), crit: true, val: value });
+        let value = Some(POLICY_HINTS_ENFORCE.to_vec());
+        controls.push(RawControl { ctype: POLICY_HINTS_OID.to_owned(), crit: true, val: value });
     }
     replace(connection, guid, new, options, controls).await
 }
 
 /// Sets a new password together with the options, in one modification, so that all of it happens or nothing.
 pub(crate) async fn replace(
-    connection: &Connection,
+    connection: &LdapConnection,
     guid: ObjectGuid,
     new: &Password,
     options: ResetOptions,
     controls: Vec<RawControl>,
-) -> Result<(), Fault> {
-    let mut changes = vec![Change::Set("unicodePwd", encode(new))];
+) -> Result<(), LdapRequestError> {
+    let mut changes = vec![AttributeChange::Set("unicodePwd", encode(new))];
     if options.unlock {
         changes.push(unlocked());
     }
@@ -83,93 +85,109 @@ pub(crate) async fn replace(
 /// user who changed the password today and forgot it could not get any new one. So young passwords are reset without
 /// the control. So are temporary ones: at the next logon the user chooses a new password under all rules.
 async fn obeys_history(
-    connection: &Connection,
+    connection: &LdapConnection,
     guid: ObjectGuid,
     options: ResetOptions,
-) -> Result<bool, Fault> {
+) -> Result<bool, LdapRequestError> {
     Ok(!options.must_change && !password_rules::is_too_young(connection, guid).await?)
 }
 
 /// Changes the password. The controller checks the old password and every rule.
 pub(crate) async fn change(
-    connection: &Connection,
+    connection: &LdapConnection,
     guid: ObjectGuid,
     old: &Password,
     new: &Password,
-) -> Result<(), Fault> {
-    let changes = vec![Change::Delete("unicodePwd", encode(old)), Change::Add("unicodePwd", encode(new))];
+) -> Result<(), LdapRequestError> {
+    let changes = vec![
+        AttributeChange::Delete("unicodePwd", encode(old)),
+        AttributeChange::Add("unicodePwd", encode(new)),
+    ];
     connection.modify(&dn_of(guid), changes, Vec::new()).await
 }
 
-pub(crate) async fn unlock(connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
+pub(crate) async fn unlock(connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
     connection.modify(&dn_of(guid), vec![unlocked()], Vec::new()).await
 }
 
 /// Enables a disabled account. The value is replaced, as Windows' own tools do. A compare-and-swap would be safer, but
 /// no document says that a controller accepts one for this attribute. So the value is read right before.
-pub(crate) async fn enable(connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
+pub(crate) async fn enable(connection: &LdapConnection, guid: ObjectGuid) -> Result<(), LdapRequestError> {
     let bits = control(connection, guid).await?;
-    if bits & DISABLED == 0 {
+    if bits & ACCOUNT_DISABLED == 0 {
         return Ok(());
     }
-    let enabled = Change::Set(CONTROL, (bits & !DISABLED).to_string().into_bytes());
+    let enabled =
+        AttributeChange::Set(ACCOUNT_CONTROL_ATTR, (bits & !ACCOUNT_DISABLED).to_string().into_bytes());
     connection.modify(&dn_of(guid), vec![enabled], Vec::new()).await
 }
 
 /// Requires a password change at the next logon. Fails for accounts from which the domain never requires one, and
 /// for those that could not make it.
-pub(crate) async fn set_must_change(connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
-    if control(connection, guid).await? & NEVER_DEMANDED != 0 {
-        return Err(Fault::Because(DirectoryReason::NeverDemanded));
+pub(crate) async fn set_must_change(
+    connection: &LdapConnection,
+    guid: ObjectGuid,
+) -> Result<(), LdapRequestError> {
+    if control(connection, guid).await? & NEVER_EXPIRES_FLAGS != 0 {
+        return Err(LdapRequestError::Reason(DirectoryErrorKind::NeverDemanded));
     }
     demand_change(connection, guid).await
 }
 
-pub(crate) async fn demand_change(connection: &Connection, guid: ObjectGuid) -> Result<(), Fault> {
+pub(crate) async fn demand_change(
+    connection: &LdapConnection,
+    guid: ObjectGuid,
+) -> Result<(), LdapRequestError> {
     if !may_change(connection, guid).await? {
-        return Err(Fault::Because(DirectoryReason::CannotChange));
+        return Err(LdapRequestError::Reason(DirectoryErrorKind::CannotChange));
     }
     connection.modify(&dn_of(guid), vec![must_be_changed()], Vec::new()).await
 }
 
 /// False if the account has *User cannot change password*. That box is no flag: it denies the extended right to the user. True if
 /// the access account may not read the user's rights.
-pub(crate) async fn may_change(connection: &Connection, guid: ObjectGuid) -> Result<bool, Fault> {
+pub(crate) async fn may_change(
+    connection: &LdapConnection,
+    guid: ObjectGuid,
+) -> Result<bool, LdapRequestError> {
     let dn = dn_of(guid);
     let controls = vec![security::list_only()];
     let found = connection
-        .search_with(&dn, Scope::Base, connection.schema().users, &[security::LIST], 1, controls)
+        .search_with(&dn, Scope::Base, connection.schema().users, &[security::DESCRIPTOR_ATTR], 1, controls)
         .await?;
     Ok(found.first().is_none_or(has_right_to_change))
 }
 
-fn has_right_to_change(user: &Entry) -> bool {
-    let descriptor = user.values(security::LIST).first().and_then(|bytes| Descriptor::parse(bytes));
-    let token = ANY_USER.map(|sid| sid.to_vec()).into();
+fn has_right_to_change(user: &LdapEntry) -> bool {
+    let descriptor =
+        user.values(security::DESCRIPTOR_ATTR).first().and_then(|bytes| SecurityDescriptor::parse(bytes));
+    let token = ANY_USER_SIDS.map(|sid| sid.to_vec()).into();
     descriptor.is_none_or(|rights| {
-        rights.grants(&token, CONTROL_ACCESS, &[CHANGE_PASSWORD], USER_CLASS) != Grant::Withheld
+        rights.grants(&token, CONTROL_ACCESS, &[CHANGE_PASSWORD_RIGHT], USER_CLASS) != AccessDecision::Denied
     })
 }
 
 /// Sends the search for the user together with that for the domain's rules, so that both wait only once.
 pub(crate) async fn owner(
-    dialect: &dyn Dialect,
-    connection: &Connection,
-    origin: Origin<'_>,
+    dialect: &dyn LdapDialect,
+    connection: &LdapConnection,
+    origin: ResponseOrigin<'_>,
     guid: ObjectGuid,
-) -> Result<PasswordOwner, Fault> {
+) -> Result<PasswordOwner, LdapRequestError> {
     let dn = dn_of(guid);
     let controls = vec![security::list_only()];
-    let attributes =
-        [find::record_attributes(dialect).as_slice(), &[security::LIST, password_rules::RESULTANT_PSO]]
-            .concat();
+    let attributes = [
+        find::record_attributes(dialect).as_slice(),
+        &[security::DESCRIPTOR_ATTR, password_rules::RESULTANT_PSO],
+    ]
+    .concat();
     let user = connection.search_with(&dn, Scope::Base, connection.schema().users, &attributes, 1, controls);
     let (user, of_domain) = join(user, password_rules::of_domain(connection)).await;
     let user = match user {
-        Err(Fault::Refused(result)) if result.rc == NO_SUCH_OBJECT => None,
+        Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => None,
         found => found?.into_iter().next(),
     };
-    let user = user.ok_or(Fault::Because(DirectoryReason::NotFound))?;
+    let user = user.ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?;
     Ok(PasswordOwner {
         record: find::record(dialect, connection, origin, &user).await?,
         may_change: has_right_to_change(&user),
@@ -177,17 +195,17 @@ pub(crate) async fn owner(
     })
 }
 
-async fn control(connection: &Connection, guid: ObjectGuid) -> Result<i64, Fault> {
-    let entry = identity::read(connection, guid, &[CONTROL]).await?;
-    entry.number(CONTROL).ok_or(Fault::Because(DirectoryReason::AccessDenied))
+async fn control(connection: &LdapConnection, guid: ObjectGuid) -> Result<i64, LdapRequestError> {
+    let entry = identity::read(connection, guid, &[ACCOUNT_CONTROL_ATTR]).await?;
+    entry.number(ACCOUNT_CONTROL_ATTR).ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))
 }
 
-fn unlocked() -> Change<'static> {
-    Change::Set("lockoutTime", b"0".to_vec())
+fn unlocked() -> AttributeChange<'static> {
+    AttributeChange::Set("lockoutTime", b"0".to_vec())
 }
 
-fn must_be_changed() -> Change<'static> {
-    Change::Set("pwdLastSet", b"0".to_vec())
+fn must_be_changed() -> AttributeChange<'static> {
+    AttributeChange::Set("pwdLastSet", b"0".to_vec())
 }
 
 pub(crate) fn encode(password: &Password) -> Vec<u8> {

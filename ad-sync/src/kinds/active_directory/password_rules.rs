@@ -1,37 +1,40 @@
 //! Reads the password rules for a user: the domain's default policy, or the fine-grained password settings object (PSO)
 //! that `msDS-ResultantPSO` names (MS-ADTS 3.1.1.4.5.36).
 
-use crate::connection::{Connection, Entry, filter};
-use crate::error::Fault;
+use crate::connection::{LdapConnection, LdapEntry, filter};
+use crate::error::LdapRequestError;
 use crate::users::{identity, time};
 use passquorum_domain::directory::DomainLockout;
 use passquorum_domain::directory::{
     DistinguishedName, DomainPasswordAges, DomainPasswordRules, ObjectGuid, RulesSource,
 };
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::types::time::Span;
 
 /// DOMAIN_PASSWORD_COMPLEX (MS-SAMR 2.2.3.5).
-const COMPLEX: i64 = 0x1;
+const DOMAIN_PASSWORD_COMPLEX: i64 = 0x1;
 pub(super) const RESULTANT_PSO: &str = "msDS-ResultantPSO";
 
-pub(crate) async fn read(connection: &Connection, guid: ObjectGuid) -> Result<DomainPasswordRules, Fault> {
+pub(crate) async fn read(
+    connection: &LdapConnection,
+    guid: ObjectGuid,
+) -> Result<DomainPasswordRules, LdapRequestError> {
     let (user, _) = user(connection, guid).await?;
     of_user(connection, &user, of_domain(connection)).await
 }
 
 /// The rules of a user who was read with [`RESULTANT_PSO`]. `of_domain` is awaited only if no PSO decides.
 pub(super) async fn of_user(
-    connection: &Connection,
-    user: &Entry,
-    of_domain: impl Future<Output = Result<DomainPasswordRules, Fault>>,
-) -> Result<DomainPasswordRules, Fault> {
+    connection: &LdapConnection,
+    user: &LdapEntry,
+    of_domain: impl Future<Output = Result<DomainPasswordRules, LdapRequestError>>,
+) -> Result<DomainPasswordRules, LdapRequestError> {
     let Some(pso) = pso_of(user) else { return of_domain.await };
     let attributes =
         ["msDS-MinimumPasswordLength", "msDS-PasswordComplexityEnabled", "msDS-PasswordHistoryLength"];
     // To an account without the right to read the object it does not exist; without the right to read its attributes
     // they are empty.
-    let entry = connection.read(pso.as_str(), filter::ANY, &attributes).await?;
+    let entry = connection.read(pso.as_str(), filter::ANY_OBJECT, &attributes).await?;
     match entry.as_ref().and_then(|entry| of_pso(entry, &pso)) {
         Some(rules) => Ok(rules),
         None => Ok(DomainPasswordRules { source: RulesSource::UnreadablePso(pso), ..of_domain.await? }),
@@ -39,7 +42,10 @@ pub(super) async fn of_user(
 }
 
 /// Whether the password is younger than the minimum age. If the PSO cannot be read, the domain's minimum age counts.
-pub(crate) async fn is_too_young(connection: &Connection, guid: ObjectGuid) -> Result<bool, Fault> {
+pub(crate) async fn is_too_young(
+    connection: &LdapConnection,
+    guid: ObjectGuid,
+) -> Result<bool, LdapRequestError> {
     let (user, pso) = user(connection, guid).await?;
     // Zero means that the user must change the password, which is allowed at any age.
     let Some(set) = user.number("pwdLastSet").filter(|set| *set != 0) else { return Ok(false) };
@@ -49,7 +55,10 @@ pub(crate) async fn is_too_young(connection: &Connection, guid: ObjectGuid) -> R
     Ok(time::now(connection).await?.is_some_and(|now| now < set.saturating_add(age)))
 }
 
-pub(crate) async fn ages(connection: &Connection, guid: ObjectGuid) -> Result<DomainPasswordAges, Fault> {
+pub(crate) async fn ages(
+    connection: &LdapConnection,
+    guid: ObjectGuid,
+) -> Result<DomainPasswordAges, LdapRequestError> {
     let (_, pso) = user(connection, guid).await?;
     let least = age(connection, pso.as_ref(), ["msDS-MinimumPasswordAge", "minPwdAge"]).await?;
     let most = age(connection, pso.as_ref(), ["msDS-MaximumPasswordAge", "maxPwdAge"]).await?;
@@ -61,23 +70,28 @@ pub(crate) async fn ages(connection: &Connection, guid: ObjectGuid) -> Result<Do
     })
 }
 
-pub(crate) async fn strictest_lockout(connection: &Connection) -> Result<Option<DomainLockout>, Fault> {
-    const OF_DOMAIN: [&str; 2] = ["lockoutThreshold", "lockOutObservationWindow"];
-    const OF_PSO: [&str; 2] = ["msDS-LockoutThreshold", "msDS-LockoutObservationWindow"];
-    let lockout = |entry: &Entry, [threshold, window]: [&str; 2]| {
+pub(crate) async fn strictest_lockout(
+    connection: &LdapConnection,
+) -> Result<Option<DomainLockout>, LdapRequestError> {
+    const DOMAIN_LOCKOUT_ATTRS: [&str; 2] = ["lockoutThreshold", "lockOutObservationWindow"];
+    const PSO_LOCKOUT_ATTRS: [&str; 2] = ["msDS-LockoutThreshold", "msDS-LockoutObservationWindow"];
+    let lockout = |entry: &LdapEntry, [threshold, window]: [&str; 2]| {
         let threshold = count(entry, threshold).filter(|threshold| *threshold > 0)?;
         Some(DomainLockout { threshold, window: Span(entry.number(window)?.unsigned_abs() / 10_000) })
     };
-    let head = connection.read(connection.domain(), filter::ANY, &OF_DOMAIN).await?;
-    let head = head.ok_or(Fault::Because(DirectoryReason::AccessDenied))?;
+    let head = connection.read(connection.domain(), filter::ANY_OBJECT, &DOMAIN_LOCKOUT_ATTRS).await?;
+    let head = head.ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?;
     let container = format!("CN=Password Settings Container,CN=System,{}", connection.domain());
-    let psos = connection.search_all(&container, filter::ANY, &OF_PSO).await?;
-    let of_psos = psos.iter().filter_map(|pso| lockout(pso, OF_PSO));
-    Ok(of_psos.chain(lockout(&head, OF_DOMAIN)).reduce(DomainLockout::stricter))
+    let psos = connection.search_all(&container, filter::ANY_OBJECT, &PSO_LOCKOUT_ATTRS).await?;
+    let of_psos = psos.iter().filter_map(|pso| lockout(pso, PSO_LOCKOUT_ATTRS));
+    Ok(of_psos.chain(lockout(&head, DOMAIN_LOCKOUT_ATTRS)).reduce(DomainLockout::stricter))
 }
 
 /// How many wrong passwords lock this user; 0 if none do. If the PSO cannot be read, the domain's threshold counts.
-pub(crate) async fn lockout_threshold(connection: &Connection, guid: ObjectGuid) -> Result<u32, Fault> {
+pub(crate) async fn lockout_threshold(
+    connection: &LdapConnection,
+    guid: ObjectGuid,
+) -> Result<u32, LdapRequestError> {
     let (_, pso) = user(connection, guid).await?;
     let threshold = setting(connection, pso.as_ref(), ["msDS-LockoutThreshold", "lockoutThreshold"]).await?;
     Ok(threshold.and_then(|threshold| threshold.try_into().ok()).unwrap_or(0))
@@ -85,10 +99,10 @@ pub(crate) async fn lockout_threshold(connection: &Connection, guid: ObjectGuid)
 
 /// A number of the PSO, or that of the domain if the PSO cannot be read.
 async fn setting(
-    connection: &Connection,
+    connection: &LdapConnection,
     pso: Option<&DistinguishedName>,
     [of_pso, of_domain]: [&str; 2],
-) -> Result<Option<i64>, Fault> {
+) -> Result<Option<i64>, LdapRequestError> {
     if let Some(pso) = pso
         && let Some(value) = number(connection, pso.as_str(), of_pso).await?
     {
@@ -99,34 +113,38 @@ async fn setting(
 
 /// An age in units of 100 ns.
 async fn age(
-    connection: &Connection,
+    connection: &LdapConnection,
     pso: Option<&DistinguishedName>,
     attributes: [&str; 2],
-) -> Result<Option<i64>, Fault> {
+) -> Result<Option<i64>, LdapRequestError> {
     // An age is stored as a negative number. Zero and the least number both mean that there is none.
     Ok(setting(connection, pso, attributes).await?.and_then(i64::checked_neg).filter(|age| *age > 0))
 }
 
 /// The user, and the DN of the PSO that applies to them.
 async fn user(
-    connection: &Connection,
+    connection: &LdapConnection,
     guid: ObjectGuid,
-) -> Result<(Entry, Option<DistinguishedName>), Fault> {
+) -> Result<(LdapEntry, Option<DistinguishedName>), LdapRequestError> {
     let user = identity::read(connection, guid, &[RESULTANT_PSO, "pwdLastSet"]).await?;
     let pso = pso_of(&user);
     Ok((user, pso))
 }
 
-fn pso_of(user: &Entry) -> Option<DistinguishedName> {
+fn pso_of(user: &LdapEntry) -> Option<DistinguishedName> {
     DistinguishedName::parse(user.text(RESULTANT_PSO)?).ok()
 }
 
-async fn number(connection: &Connection, dn: &str, attribute: &str) -> Result<Option<i64>, Fault> {
-    let entry = connection.read(dn, filter::ANY, &[attribute]).await?;
+async fn number(
+    connection: &LdapConnection,
+    dn: &str,
+    attribute: &str,
+) -> Result<Option<i64>, LdapRequestError> {
+    let entry = connection.read(dn, filter::ANY_OBJECT, &[attribute]).await?;
     Ok(entry.and_then(|entry| entry.number(attribute)))
 }
 
-fn of_pso(entry: &Entry, pso: &DistinguishedName) -> Option<DomainPasswordRules> {
+fn of_pso(entry: &LdapEntry, pso: &DistinguishedName) -> Option<DomainPasswordRules> {
     Some(DomainPasswordRules {
         source: RulesSource::Pso(pso.clone()),
         min_length: count(entry, "msDS-MinimumPasswordLength")?,
@@ -136,19 +154,19 @@ fn of_pso(entry: &Entry, pso: &DistinguishedName) -> Option<DomainPasswordRules>
     })
 }
 
-pub(super) async fn of_domain(connection: &Connection) -> Result<DomainPasswordRules, Fault> {
+pub(super) async fn of_domain(connection: &LdapConnection) -> Result<DomainPasswordRules, LdapRequestError> {
     let attributes = ["minPwdLength", "pwdProperties", "pwdHistoryLength"];
-    let head = connection.read(connection.domain(), filter::ANY, &attributes).await?;
-    let head = head.ok_or(Fault::Because(DirectoryReason::AccessDenied))?;
+    let head = connection.read(connection.domain(), filter::ANY_OBJECT, &attributes).await?;
+    let head = head.ok_or(LdapRequestError::Reason(DirectoryErrorKind::AccessDenied))?;
     Ok(DomainPasswordRules {
         source: RulesSource::Domain,
         min_length: count(&head, "minPwdLength").unwrap_or(0),
-        complexity: head.number("pwdProperties").is_some_and(|bits| bits & COMPLEX != 0),
+        complexity: head.number("pwdProperties").is_some_and(|bits| bits & DOMAIN_PASSWORD_COMPLEX != 0),
         history: count(&head, "pwdHistoryLength").unwrap_or(0),
         further: Vec::new(),
     })
 }
 
-fn count(entry: &Entry, attribute: &str) -> Option<u32> {
+fn count(entry: &LdapEntry, attribute: &str) -> Option<u32> {
     entry.number(attribute)?.try_into().ok()
 }

@@ -6,65 +6,65 @@
 //! (`tokenGroups` of the root entry). It writes nothing.
 
 use super::security::{
-    self, CONTROL_ACCESS, DELETE_CHILD, Descriptor, Grant, LIST, LIST_CHILDREN, READ_PROPERTY, Sid,
-    USER_CLASS,
+    self, AccessDecision, CONTROL_ACCESS, DELETE_CHILD, DESCRIPTOR_ATTR, LIST_CHILDREN, READ_PROPERTY,
+    SecurityDescriptor, Sid, USER_CLASS,
 };
-use crate::connection::{Connection, Entry, filter};
-use crate::container::{DOCUMENT, FENCE};
-use crate::error::Fault;
-use crate::points;
-use crate::users::dialect::{Dialect, Origin, RightsQuestion};
+use crate::connection::{LdapConnection, LdapEntry, filter};
+use crate::connection_points;
+use crate::container::{DOCUMENT_ATTR, FENCE_ATTR};
+use crate::error::LdapRequestError;
+use crate::users::dialect::{LdapDialect, ResponseOrigin, RightsCheckParams};
 use crate::users::find;
 use crate::users::profile::ProfileAttributes;
 use crate::users::versions::{self, AttributeNumber};
 use ldap3::Scope;
 use passquorum_domain::directory::{AdSite, DistinguishedName};
-use passquorum_domain::ports::connection_point::Point;
-use passquorum_domain::ports::{Found, Right, RightCheck, RightStatus, RightsReport};
+use passquorum_domain::ports::connection_point::ConnectionPoint;
+use passquorum_domain::ports::{AccessRight, RightCheck, RightStatus, RightsReport, UserLookup};
 use passquorum_domain::types::ids::RealmId;
 use std::collections::BTreeSet;
 use uuid::{Uuid, uuid};
 
 /// The most users to check in one place.
-const SAMPLE: i32 = 50;
+const SAMPLE_SIZE: i32 = 50;
 /// User-Force-Change-Password, which administrators know as *Reset Password*.
-pub(crate) const RESET_PASSWORD: Uuid = uuid!("00299570-246d-11d0-a768-00aa006e0529");
+pub(crate) const RESET_PASSWORD_RIGHT: Uuid = uuid!("00299570-246d-11d0-a768-00aa006e0529");
 const INET_ORG_PERSON_CLASS: Uuid = uuid!("4828cc14-1437-45bc-9b07-ad6f015e5f28");
 const CONNECTION_POINT_CLASS: Uuid = uuid!("28630ec1-41d5-11d1-a9c1-0000f80367c1");
 const CONNECTION_POINT: &str = "serviceConnectionPoint";
 const DOMAIN_CLASS: Uuid = uuid!("19195a5b-6da0-11d0-afd3-00c04fd930c9");
 /// DS-Replication-Synchronize.
-const SYNCHRONIZE: Uuid = uuid!("1131f6ab-9c07-11d1-f79f-00c04fc2dcd2");
+const SYNCHRONIZE_RIGHT: Uuid = uuid!("1131f6ab-9c07-11d1-f79f-00c04fc2dcd2");
 /// Read-Only-Replication-Secret-Synchronization.
-const SYNCHRONIZE_SECRETS: Uuid = uuid!("1131f6ae-9c07-11d1-f79f-00c04fc2dcd2");
-const MEMBERSHIP: Uuid = uuid!("bc0ac240-79a9-11d0-9020-00c04fc2d4cf");
-const ACCOUNT_RESTRICTIONS: Uuid = uuid!("4c164200-20c0-11d0-a768-00aa006e0529");
+const SYNCHRONIZE_SECRETS_RIGHT: Uuid = uuid!("1131f6ae-9c07-11d1-f79f-00c04fc2dcd2");
+const MEMBERSHIP_PROPERTY_SET: Uuid = uuid!("bc0ac240-79a9-11d0-9020-00c04fc2d4cf");
+const RESTRICTIONS_PROPERTY_SET: Uuid = uuid!("4c164200-20c0-11d0-a768-00aa006e0529");
 /// The user attributes that the account must be able to read, each with its id and that of its property set. The
 /// controller treats an attribute that the account may not read as empty, so no user would seem to be in a denied
 /// group, locked or expired.
-const READ: [(&str, [Uuid; 2]); 3] = [
-    ("memberOf", [uuid!("bf967991-0de6-11d0-a285-00aa003049e2"), MEMBERSHIP]),
-    ("accountExpires", [uuid!("bf967915-0de6-11d0-a285-00aa003049e2"), ACCOUNT_RESTRICTIONS]),
+const REQUIRED_READ_ATTRS: [(&str, [Uuid; 2]); 3] = [
+    ("memberOf", [uuid!("bf967991-0de6-11d0-a285-00aa003049e2"), MEMBERSHIP_PROPERTY_SET]),
+    ("accountExpires", [uuid!("bf967915-0de6-11d0-a285-00aa003049e2"), RESTRICTIONS_PROPERTY_SET]),
     (
         "msDS-User-Account-Control-Computed",
-        [uuid!("2cc4b836-b63f-4940-8d23-ea7acf06af56"), ACCOUNT_RESTRICTIONS],
+        [uuid!("2cc4b836-b63f-4940-8d23-ea7acf06af56"), RESTRICTIONS_PROPERTY_SET],
     ),
 ];
 const CHANGE_RIGHTS: i64 = 4;
 
-const CHILDREN: &str = "allowedChildClassesEffective";
-pub(crate) const WRITABLE: &str = "allowedAttributesEffective";
+const ALLOWED_CHILDREN_ATTR: &str = "allowedChildClassesEffective";
+pub(crate) const ALLOWED_ATTRIBUTES_ATTR: &str = "allowedAttributesEffective";
 
 pub(crate) async fn check(
-    dialect: &dyn Dialect,
-    connection: &Connection,
-    origin: Origin<'_>,
-    question: &RightsQuestion<'_>,
-) -> Result<RightsReport, Fault> {
-    let wanted = ["tokenGroups", "configurationNamingContext", versions::SCHEMA];
-    let root = connection.read("", filter::ANY, &wanted).await?;
+    dialect: &dyn LdapDialect,
+    connection: &LdapConnection,
+    origin: ResponseOrigin<'_>,
+    question: &RightsCheckParams<'_>,
+) -> Result<RightsReport, LdapRequestError> {
+    let wanted = ["tokenGroups", "configurationNamingContext", versions::SCHEMA_CONTEXT_ATTR];
+    let root = connection.read("", filter::ANY_OBJECT, &wanted).await?;
     let token = root.iter().flat_map(|root| root.values("tokenGroups")).map(<[u8]>::to_vec).collect();
-    let mut look = Inspection {
+    let mut look = RightsInspector {
         connection,
         token,
         conditional: None,
@@ -83,24 +83,25 @@ pub(crate) async fn check(
     look.warn_of_powerful_groups();
     let asked = question.asked;
     if question.is_global_catalog {
-        look.at_object(Right::ChangeUsers, question.base, RightStatus::Missing);
+        look.at_object(AccessRight::ChangeUsers, question.base, RightStatus::Missing);
     }
     if asked.profile_size > 0 {
-        let schema = root.as_ref().and_then(|root| root.text(versions::SCHEMA)).unwrap_or_default();
+        let schema =
+            root.as_ref().and_then(|root| root.text(versions::SCHEMA_CONTEXT_ATTR)).unwrap_or_default();
         look.attribute_size(question.base, schema, asked.profile_size).await?;
     }
     for place in &asked.below {
-        let users = look.list(place, Scope::Subtree, filter::USER, SAMPLE, USER_ATTRIBUTES).await?;
+        let users = look.list(place, Scope::Subtree, filter::USER, SAMPLE_SIZE, USER_ATTRIBUTES).await?;
         look.users(place, &users);
     }
     for name in &asked.users {
         match find::find(dialect, connection, origin, question.base, name).await? {
-            Found::One(user) => {
+            UserLookup::One(user) => {
                 let users = look.list(&user.dn, Scope::Base, filter::USER, 1, USER_ATTRIBUTES).await?;
                 look.users(&user.dn, &users);
             }
-            Found::Nobody => look.warn(format!("no user is called {name}")),
-            Found::Several => look.warn(format!("more than one user is called {name}")),
+            UserLookup::NotFound => look.warn(format!("no user is called {name}")),
+            UserLookup::Ambiguous => look.warn(format!("more than one user is called {name}")),
         }
     }
     look.password_settings().await?;
@@ -124,14 +125,14 @@ const USER_ATTRIBUTES: &[&str] = &[
     "sAMAccountName",
     "userAccountControl",
     "adminCount",
-    WRITABLE,
-    LIST,
+    ALLOWED_ATTRIBUTES_ATTR,
+    DESCRIPTOR_ATTR,
     "sDRightsEffective",
-    versions::ATTRIBUTE,
+    versions::METADATA_ATTR,
 ];
 
-struct Inspection<'a> {
-    connection: &'a Connection,
+struct RightsInspector<'a> {
+    connection: &'a LdapConnection,
     token: BTreeSet<Sid>,
     /// An object on which a conditional entry decides about a right. It is cleared once its warning is written.
     conditional: Option<String>,
@@ -141,7 +142,7 @@ struct Inspection<'a> {
     report: RightsReport,
 }
 
-impl Inspection<'_> {
+impl RightsInspector<'_> {
     fn warn(&mut self, warning: String) {
         self.report.warnings.push(warning);
     }
@@ -165,14 +166,14 @@ impl Inspection<'_> {
         at: &DistinguishedName,
         schema: &str,
         needed: u32,
-    ) -> Result<(), Fault> {
+    ) -> Result<(), LdapRequestError> {
         let Some(attribute) = self.profiles.names().next().map(str::to_owned) else { return Ok(()) };
         let Some(room) = versions::longest(self.connection, schema, &attribute).await? else { return Ok(()) };
         if room < i64::from(needed) {
             self.warn(format!(
                 "{attribute} takes {room} characters and a profile needs about {needed}, so no user could register"
             ));
-            self.at_object(Right::KeepProfile(attribute), at, RightStatus::Missing);
+            self.at_object(AccessRight::KeepProfile(attribute), at, RightStatus::Missing);
         }
         Ok(())
     }
@@ -184,17 +185,17 @@ impl Inspection<'_> {
         filter: &str,
         limit: i32,
         attributes: &[&str],
-    ) -> Result<Vec<Entry>, Fault> {
+    ) -> Result<Vec<LdapEntry>, LdapRequestError> {
         let control = security::list_only();
         let found =
             self.connection.search_with(at.as_str(), scope, filter, attributes, limit, vec![control]).await;
         match found {
-            Err(Fault::Refused(result)) if result.rc == 32 => Ok(Vec::new()),
+            Err(LdapRequestError::Refused(result)) if result.rc == 32 => Ok(Vec::new()),
             other => other,
         }
     }
 
-    fn users(&mut self, at: &DistinguishedName, users: &[Entry]) {
+    fn users(&mut self, at: &DistinguishedName, users: &[LdapEntry]) {
         if users.is_empty() {
             self.warn(format!("{at}: there are no users, or the account may not see them"));
         }
@@ -213,44 +214,44 @@ impl Inspection<'_> {
             self.warn(format!("{at}: the account may change the rights on users, and so grant itself any"));
         }
         self.report.users += u32::try_from(users.len()).unwrap_or(u32::MAX);
-        let readable = |user: &Entry| {
+        let readable = |user: &LdapEntry| {
             held(
                 user.guid().is_some()
                     && user.text("sAMAccountName").is_some()
                     && user.number("userAccountControl").is_some(),
             )
         };
-        self.of_users(Right::ReadUser, at, &users, readable);
+        self.of_users(AccessRight::ReadUser, at, &users, readable);
         if users.is_empty() {
             // Without a user to check, the right is unknown.
-            self.at_object(Right::ReadUser, at, RightStatus::Unknown);
+            self.at_object(AccessRight::ReadUser, at, RightStatus::Unknown);
         }
         let resets: Vec<_> = users.iter().map(|user| self.may_reset(user)).collect();
-        self.note(Right::ResetPassword, at, &users, &resets);
-        for (attribute, ids) in READ {
+        self.note(AccessRight::ResetPassword, at, &users, &resets);
+        for (attribute, ids) in REQUIRED_READ_ATTRS {
             let reads: Vec<_> =
                 users.iter().map(|user| self.granted(user, READ_PROPERTY, &ids, class_of(user))).collect();
-            self.note(Right::Read(attribute.to_owned()), at, &users, &reads);
+            self.note(AccessRight::Read(attribute.to_owned()), at, &users, &reads);
         }
         self.warn_of_condition(at);
         for attribute in
             ["lockoutTime", "pwdLastSet", "userAccountControl"].into_iter().chain(self.profiles.names())
         {
-            let right = Right::Write(attribute.to_owned());
-            self.of_users(right, at, &users, |user| held(names(user, WRITABLE, attribute)));
+            let right = AccessRight::Write(attribute.to_owned());
+            self.of_users(right, at, &users, |user| held(names(user, ALLOWED_ATTRIBUTES_ATTR, attribute)));
         }
         self.versions(at, &users);
     }
 
     /// A missing version only causes a warning, since the product works without it.
-    fn versions(&mut self, at: &DistinguishedName, users: &[&Entry]) {
+    fn versions(&mut self, at: &DistinguishedName, users: &[&LdapEntry]) {
         let hidden: Vec<_> = self
             .profiles
             .names()
             .zip(&self.numbers)
             .filter(|(_, number)| users.iter().any(|user| versions::of(user, **number).is_none()))
             .map(|(name, number)| match number {
-                Some(_) => format!("{name}: the account may not read {} of users", versions::ATTRIBUTE),
+                Some(_) => format!("{name}: the account may not read {} of users", versions::METADATA_ATTR),
                 None => format!("{name}: the domain's schema does not reveal its replication id"),
             })
             .collect();
@@ -261,17 +262,23 @@ impl Inspection<'_> {
 
     fn of_users(
         &mut self,
-        right: Right,
+        right: AccessRight,
         at: &DistinguishedName,
-        users: &[&Entry],
-        standing: impl Fn(&Entry) -> RightStatus,
+        users: &[&LdapEntry],
+        standing: impl Fn(&LdapEntry) -> RightStatus,
     ) {
         let standings: Vec<_> = users.iter().map(|user| standing(user)).collect();
         self.note(right, at, users, &standings);
     }
 
     /// Adds one line to the report for all users, or all points, of a place.
-    fn note(&mut self, right: Right, at: &DistinguishedName, users: &[&Entry], standings: &[RightStatus]) {
+    fn note(
+        &mut self,
+        right: AccessRight,
+        at: &DistinguishedName,
+        users: &[&LdapEntry],
+        standings: &[RightStatus],
+    ) {
         let worst =
             [RightStatus::Missing, RightStatus::Unknown].into_iter().find(|bad| standings.contains(bad));
         let Some(standing) = worst.or((!users.is_empty()).then_some(RightStatus::Held)) else { return };
@@ -287,7 +294,7 @@ impl Inspection<'_> {
         });
     }
 
-    fn at_object(&mut self, right: Right, at: &DistinguishedName, standing: RightStatus) {
+    fn at_object(&mut self, right: AccessRight, at: &DistinguishedName, standing: RightStatus) {
         self.report.checks.push(RightCheck { right, at: at.clone(), standing, lacking: 0, example: None });
     }
 
@@ -300,18 +307,18 @@ impl Inspection<'_> {
         }
     }
 
-    fn may_reset(&mut self, user: &Entry) -> RightStatus {
-        self.granted(user, CONTROL_ACCESS, &[RESET_PASSWORD], class_of(user))
+    fn may_reset(&mut self, user: &LdapEntry) -> RightStatus {
+        self.granted(user, CONTROL_ACCESS, &[RESET_PASSWORD_RIGHT], class_of(user))
     }
 
-    fn granted(&mut self, entry: &Entry, mask: u32, objects: &[Uuid], class: Uuid) -> RightStatus {
-        let descriptor = entry.values(LIST).first().copied().and_then(Descriptor::parse);
+    fn granted(&mut self, entry: &LdapEntry, mask: u32, objects: &[Uuid], class: Uuid) -> RightStatus {
+        let descriptor = entry.values(DESCRIPTOR_ATTR).first().copied().and_then(SecurityDescriptor::parse);
         match descriptor {
             Some(descriptor) if !self.token.is_empty() => {
                 match descriptor.grants(&self.token, mask, objects, class) {
-                    Grant::Given => RightStatus::Held,
-                    Grant::Withheld => RightStatus::Missing,
-                    Grant::Conditional => {
+                    AccessDecision::Allowed => RightStatus::Held,
+                    AccessDecision::Denied => RightStatus::Missing,
+                    AccessDecision::Conditional => {
                         self.conditional.get_or_insert_with(|| entry.dn().to_owned());
                         RightStatus::Unknown
                     }
@@ -322,18 +329,24 @@ impl Inspection<'_> {
     }
 
     /// Checks that the account can read each password policy, and not only its name.
-    async fn password_settings(&mut self) -> Result<(), Fault> {
+    async fn password_settings(&mut self) -> Result<(), LdapRequestError> {
         let name = format!("CN=Password Settings Container,CN=System,{}", self.connection.domain());
         let Ok(at) = DistinguishedName::parse(&name) else { return Ok(()) };
-        let found = self.list(&at, Scope::Base, filter::ANY, 1, &["objectClass", LIST]).await?;
+        let found =
+            self.list(&at, Scope::Base, filter::ANY_OBJECT, 1, &["objectClass", DESCRIPTOR_ATTR]).await?;
         let standing = match found.as_slice() {
             [] => RightStatus::Missing,
             [container, ..] if container.text("objectClass").is_none() => RightStatus::Missing,
             [container, ..] => {
-                let policies =
-                    self.list(&at, Scope::OneLevel, filter::ANY, SAMPLE, &["msDS-MinimumPasswordLength"]);
+                let policies = self.list(
+                    &at,
+                    Scope::OneLevel,
+                    filter::ANY_OBJECT,
+                    SAMPLE_SIZE,
+                    &["msDS-MinimumPasswordLength"],
+                );
                 let policies = policies.await?;
-                let reads = |policy: &Entry| policy.number("msDS-MinimumPasswordLength").is_some();
+                let reads = |policy: &LdapEntry| policy.number("msDS-MinimumPasswordLength").is_some();
                 // An empty result can mean that no policy exists or that the account may not list them. The access
                 // control list decides.
                 if policies.is_empty() {
@@ -343,26 +356,26 @@ impl Inspection<'_> {
                 }
             }
         };
-        self.at_object(Right::ReadPasswordSettings, &at, standing);
+        self.at_object(AccessRight::ReadPasswordSettings, &at, standing);
         self.warn_of_condition(&at);
         Ok(())
     }
 
     /// Checks the right to push passwords to read-only controllers only where a site has one.
-    async fn pushes(&mut self, sites: &[AdSite], forest: &str) -> Result<(), Fault> {
+    async fn pushes(&mut self, sites: &[AdSite], forest: &str) -> Result<(), LdapRequestError> {
         let Ok(at) = DistinguishedName::parse(self.connection.domain()) else { return Ok(()) };
-        let mut needed = vec![(Right::PushChanges, SYNCHRONIZE)];
+        let mut needed = vec![(AccessRight::PushChanges, SYNCHRONIZE_RIGHT)];
         for site in sites {
             let Ok(site) = DistinguishedName::parse(&format!("CN={site},CN=Sites,{forest}")) else {
                 continue;
             };
             let found = self.list(&site, Scope::Subtree, filter::READ_ONLY_CONTROLLER, 1, &["objectClass"]);
             if !found.await?.is_empty() {
-                needed.push((Right::PushPasswords, SYNCHRONIZE_SECRETS));
+                needed.push((AccessRight::PushPasswords, SYNCHRONIZE_SECRETS_RIGHT));
                 break;
             }
         }
-        let found = self.list(&at, Scope::Base, filter::ANY, 1, &[LIST]).await?;
+        let found = self.list(&at, Scope::Base, filter::ANY_OBJECT, 1, &[DESCRIPTOR_ATTR]).await?;
         for (right, id) in needed {
             let standing = match found.first() {
                 Some(domain) => self.granted(domain, CONTROL_ACCESS, &[id], DOMAIN_CLASS),
@@ -374,42 +387,64 @@ impl Inspection<'_> {
         Ok(())
     }
 
-    async fn container(&mut self, at: &DistinguishedName) -> Result<(), Fault> {
-        let found = self.list(at, Scope::Base, filter::ANY, 1, &[CHILDREN, LIST]).await?;
+    async fn container(&mut self, at: &DistinguishedName) -> Result<(), LdapRequestError> {
+        let found = self
+            .list(at, Scope::Base, filter::ANY_OBJECT, 1, &[ALLOWED_CHILDREN_ATTR, DESCRIPTOR_ATTR])
+            .await?;
         let Some(container) = found.first() else {
             self.warn(format!("{at} does not exist, or the account may not see it"));
-            self.at_object(Right::MakeConnectionPoint, at, RightStatus::Missing);
+            self.at_object(AccessRight::MakeConnectionPoint, at, RightStatus::Missing);
             return Ok(());
         };
-        self.at_object(Right::MakeConnectionPoint, at, held(names(container, CHILDREN, CONNECTION_POINT)));
+        self.at_object(
+            AccessRight::MakeConnectionPoint,
+            at,
+            held(names(container, ALLOWED_CHILDREN_ATTR, CONNECTION_POINT)),
+        );
         self.own_points(at).await?;
         let removes = self.granted(container, DELETE_CHILD, &[CONNECTION_POINT_CLASS], Uuid::nil());
-        self.at_object(Right::RemoveConnectionPoint, at, removes);
+        self.at_object(AccessRight::RemoveConnectionPoint, at, removes);
         self.warn_of_condition(at);
         Ok(())
     }
 
-    async fn own_points(&mut self, at: &DistinguishedName) -> Result<(), Fault> {
+    async fn own_points(&mut self, at: &DistinguishedName) -> Result<(), LdapRequestError> {
         let Some(realm) = self.realm else { return Ok(()) };
-        let points = self.list(at, Scope::OneLevel, points::FILTER, SAMPLE, &["cn", WRITABLE]).await?;
-        let is_own = |point: &&Entry| {
-            point.text("cn").is_some_and(|name| name.starts_with(&Point::names_begin(realm)))
+        let points = self
+            .list(
+                at,
+                Scope::OneLevel,
+                connection_points::SCP_FILTER,
+                SAMPLE_SIZE,
+                &["cn", ALLOWED_ATTRIBUTES_ATTR],
+            )
+            .await?;
+        let is_own = |point: &&LdapEntry| {
+            point.text("cn").is_some_and(|name| name.starts_with(&ConnectionPoint::names_begin(realm)))
         };
         let own: Vec<_> = points.iter().filter(is_own).collect();
-        let written = [FENCE, points::KEYWORDS, points::BINDING];
+        let written = [FENCE_ATTR, connection_points::KEYWORDS_ATTR, connection_points::BINDING_ATTR];
         let standings: Vec<_> = own
             .iter()
-            .map(|point| held(written.iter().all(|attribute| names(point, WRITABLE, attribute))))
+            .map(|point| {
+                held(written.iter().all(|attribute| names(point, ALLOWED_ATTRIBUTES_ATTR, attribute)))
+            })
             .collect();
-        self.note(Right::WriteConnectionPoints, at, &own, &standings);
+        self.note(AccessRight::WriteConnectionPoints, at, &own, &standings);
         Ok(())
     }
 
-    async fn mirror(&mut self, at: &DistinguishedName) -> Result<(), Fault> {
-        let standing = match self.list(at, Scope::Base, filter::ANY, 1, &[WRITABLE]).await?.first() {
-            Some(object) => {
-                held([FENCE, DOCUMENT].iter().all(|attribute| names(object, WRITABLE, attribute)))
-            }
+    async fn mirror(&mut self, at: &DistinguishedName) -> Result<(), LdapRequestError> {
+        let standing = match self
+            .list(at, Scope::Base, filter::ANY_OBJECT, 1, &[ALLOWED_ATTRIBUTES_ATTR])
+            .await?
+            .first()
+        {
+            Some(object) => held(
+                [FENCE_ATTR, DOCUMENT_ATTR]
+                    .iter()
+                    .all(|attribute| names(object, ALLOWED_ATTRIBUTES_ATTR, attribute)),
+            ),
             None => {
                 self.warn(format!(
                     "{at} does not exist, or the account may not see it; if it exists, grant Read and Write on it"
@@ -417,19 +452,25 @@ impl Inspection<'_> {
                 match at.as_str().split_once(',').and_then(|(_, above)| DistinguishedName::parse(above).ok())
                 {
                     Some(above) => {
-                        let found = self.list(&above, Scope::Base, filter::ANY, 1, &[CHILDREN]).await?;
-                        held(found.first().is_some_and(|above| names(above, CHILDREN, CONNECTION_POINT)))
+                        let found = self
+                            .list(&above, Scope::Base, filter::ANY_OBJECT, 1, &[ALLOWED_CHILDREN_ATTR])
+                            .await?;
+                        held(
+                            found
+                                .first()
+                                .is_some_and(|above| names(above, ALLOWED_CHILDREN_ATTR, CONNECTION_POINT)),
+                        )
                     }
                     None => RightStatus::Missing,
                 }
             }
         };
-        self.at_object(Right::WriteMirror, at, standing);
+        self.at_object(AccessRight::WriteMirror, at, standing);
         Ok(())
     }
 }
 
-pub(crate) fn class_of(user: &Entry) -> Uuid {
+pub(crate) fn class_of(user: &LdapEntry) -> Uuid {
     let is_person = user.texts("objectClass").iter().any(|class| class.eq_ignore_ascii_case("inetOrgPerson"));
     if is_person { INET_ORG_PERSON_CLASS } else { USER_CLASS }
 }
@@ -439,7 +480,7 @@ pub(crate) fn held(is_held: bool) -> RightStatus {
 }
 
 /// Whether this name is among the values of the attribute `list`.
-pub(crate) fn names(entry: &Entry, list: &str, name: &str) -> bool {
+pub(crate) fn names(entry: &LdapEntry, list: &str, name: &str) -> bool {
     entry.texts(list).iter().any(|listed| listed.eq_ignore_ascii_case(name))
 }
 

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use uuid::{Uuid, uuid};
 
 /// The attribute with an object's descriptor.
-pub(crate) const LIST: &str = "nTSecurityDescriptor";
+pub(crate) const DESCRIPTOR_ATTR: &str = "nTSecurityDescriptor";
 pub(crate) const USER_CLASS: Uuid = uuid!("bf967aba-0de6-11d0-a285-00aa003049e2");
 
 /// Requests only the discretionary list of a descriptor (`SEQUENCE { INTEGER 4 }`, MS-ADTS 3.1.1.3.4.1.11): the rest
@@ -30,16 +30,25 @@ pub(super) fn owner(descriptor: &[u8]) -> Option<&[u8]> {
 /// A descriptor that has only the discretionary list of this one, with another entry in front (MS-DTYP 2.4.5, 2.4.6).
 pub(crate) fn with_first_entry(descriptor: &[u8], entry: &[u8]) -> Option<Vec<u8>> {
     /// Revision 1, self-relative, with an inheriting list right behind these 20 bytes.
-    const HEAD: [u8; 20] = [1, 0, 0x04, 0x84, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 20, 0, 0, 0];
+    const DESCRIPTOR_HEADER: [u8; 20] = [1, 0, 0x04, 0x84, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 20, 0, 0, 0];
     let offset = u32::from_le_bytes(*descriptor.get(16..)?.first_chunk()?);
-    let list = descriptor.get(usize::try_from(offset).ok().filter(|offset| *offset >= HEAD.len())?..)?;
+    let list = descriptor
+        .get(usize::try_from(offset).ok().filter(|offset| *offset >= DESCRIPTOR_HEADER.len())?..)?;
     let &[revision, _, size_low, size_high, count_low, count_high, _, _] = list.first_chunk()?;
     let size = u16::from_le_bytes([size_low, size_high]);
     let new_size = size.checked_add(entry.len().try_into().ok()?)?.to_le_bytes();
     let new_count = u16::from_le_bytes([count_low, count_high]).checked_add(1)?.to_le_bytes();
     Some(
-        [&HEAD[..], &[revision, 0], &new_size, &new_count, &[0, 0], entry, list.get(8..size.into())?]
-            .concat(),
+        [
+            &DESCRIPTOR_HEADER[..],
+            &[revision, 0],
+            &new_size,
+            &new_count,
+            &[0, 0],
+            entry,
+            list.get(8..size.into())?,
+        ]
+        .concat(),
     )
 }
 
@@ -61,19 +70,19 @@ pub(crate) type Sid = Vec<u8>;
 
 /// A discretionary list. Without a list every account has every right.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Descriptor(Option<Vec<Entry>>);
+pub(crate) struct SecurityDescriptor(Option<Vec<AclEntry>>);
 
 /// Whether a token has a right.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Grant {
-    Given,
-    Withheld,
+pub(crate) enum AccessDecision {
+    Allowed,
+    Denied,
     /// A condition decides (MS-DTYP 2.4.4.17), which only the controller can evaluate.
     Conditional,
 }
 
 #[derive(Debug, PartialEq, Eq)]
-struct Entry {
+struct AclEntry {
     allows: bool,
     /// Whether the entry applies only under a condition.
     is_conditional: bool,
@@ -85,7 +94,7 @@ struct Entry {
     sid: Sid,
 }
 
-impl Descriptor {
+impl SecurityDescriptor {
     /// Reads a descriptor; `None` when it is damaged.
     pub(crate) fn parse(bytes: &[u8]) -> Option<Self> {
         let control = u16_at(bytes, 2)?;
@@ -101,7 +110,7 @@ impl Descriptor {
         for _ in 0..count {
             let size = usize::from(u16_at(rest, 2)?);
             let entry = rest.get(..size).filter(|entry| entry.len() >= 4)?;
-            entries.extend(Entry::parse(entry)?);
+            entries.extend(AclEntry::parse(entry)?);
             rest = rest.get(size..)?;
         }
         Some(Self(Some(entries)))
@@ -110,9 +119,15 @@ impl Descriptor {
     /// Whether the token has the right `mask` on an object of the class, for one of `objects`: for instance an
     /// attribute or its property set. The first matching entry decides (MS-ADTS 5.1.3.3.4). A conditional entry may or
     /// may not apply, so the result is certain only when the entries after it agree with it.
-    pub(crate) fn grants(&self, token: &BTreeSet<Sid>, mask: u32, objects: &[Uuid], class: Uuid) -> Grant {
-        let Some(entries) = &self.0 else { return Grant::Given };
-        let matches = |entry: &&Entry| {
+    pub(crate) fn grants(
+        &self,
+        token: &BTreeSet<Sid>,
+        mask: u32,
+        objects: &[Uuid],
+        class: Uuid,
+    ) -> AccessDecision {
+        let Some(entries) = &self.0 else { return AccessDecision::Allowed };
+        let matches = |entry: &&AclEntry| {
             entry.mask & (mask | GENERIC_ALL) != 0
                 && entry.object.is_none_or(|for_object| objects.contains(&for_object))
                 && entry.class.is_none_or(|for_class| for_class == class)
@@ -123,18 +138,18 @@ impl Descriptor {
         for entry in entries.iter().filter(matches) {
             if !entry.is_conditional {
                 return match (entry.allows, may_allow, may_deny) {
-                    (true, _, false) => Grant::Given,
-                    (false, false, _) => Grant::Withheld,
-                    (true, _, true) | (false, true, _) => Grant::Conditional,
+                    (true, _, false) => AccessDecision::Allowed,
+                    (false, false, _) => AccessDecision::Denied,
+                    (true, _, true) | (false, true, _) => AccessDecision::Conditional,
                 };
             }
             if entry.allows { may_allow = true } else { may_deny = true }
         }
-        if may_allow { Grant::Conditional } else { Grant::Withheld }
+        if may_allow { AccessDecision::Conditional } else { AccessDecision::Denied }
     }
 }
 
-impl Entry {
+impl AclEntry {
     /// Returns `Some(None)` for an entry that does not apply to the object itself, or of a kind that grants nothing
     /// (audit).
     fn parse(bytes: &[u8]) -> Option<Option<Self>> {
@@ -213,13 +228,18 @@ mod tests {
         [head, acl].concat()
     }
 
-    fn grant(entries: &[Vec<u8>]) -> Grant {
+    fn grant(entries: &[Vec<u8>]) -> AccessDecision {
         let token = BTreeSet::from([sid(7), sid(11)]);
-        Descriptor::parse(&descriptor(entries)).unwrap().grants(&token, CONTROL_ACCESS, &[RIGHT], USER)
+        SecurityDescriptor::parse(&descriptor(entries)).unwrap().grants(
+            &token,
+            CONTROL_ACCESS,
+            &[RIGHT],
+            USER,
+        )
     }
 
     fn grants(entries: &[Vec<u8>]) -> bool {
-        grant(entries) == Grant::Given
+        grant(entries) == AccessDecision::Allowed
     }
 
     #[test]
@@ -228,17 +248,17 @@ mod tests {
         let allow = of(0);
         let deny = of(1);
         for (conditional, plain, other) in [(of(9), &allow, &deny), (of(10), &deny, &allow)] {
-            assert_eq!(grant(&[conditional.clone(), other.clone()]), Grant::Conditional);
-            let same = if plain == &allow { Grant::Given } else { Grant::Withheld };
+            assert_eq!(grant(&[conditional.clone(), other.clone()]), AccessDecision::Conditional);
+            let same = if plain == &allow { AccessDecision::Allowed } else { AccessDecision::Denied };
             assert_eq!(grant(&[conditional.clone(), plain.clone()]), same);
             assert_eq!(grant(&[plain.clone(), conditional]), same, "the first entry decides");
         }
-        assert_eq!(grant(&[of(11)]), Grant::Conditional);
-        assert_eq!(grant(&[of(12)]), Grant::Withheld);
-        assert_eq!(grant(&[of(9), of(10), allow]), Grant::Conditional);
+        assert_eq!(grant(&[of(11)]), AccessDecision::Conditional);
+        assert_eq!(grant(&[of(12)]), AccessDecision::Denied);
+        assert_eq!(grant(&[of(9), of(10), allow]), AccessDecision::Conditional);
         assert_eq!(
             grant(&[entry(9, 0, CONTROL_ACCESS, None, None, 8)]),
-            Grant::Withheld,
+            AccessDecision::Denied,
             "the entry of another account"
         );
     }
@@ -277,11 +297,13 @@ mod tests {
     fn an_attribute_is_granted_by_itself_or_by_its_set() {
         let token = BTreeSet::from([sid(7)]);
         let set = Uuid::from_u128(3);
-        for (object, expected) in
-            [(RIGHT, Grant::Given), (set, Grant::Given), (Uuid::from_u128(9), Grant::Withheld)]
-        {
+        for (object, expected) in [
+            (RIGHT, AccessDecision::Allowed),
+            (set, AccessDecision::Allowed),
+            (Uuid::from_u128(9), AccessDecision::Denied),
+        ] {
             let list = descriptor(&[entry(5, 0, READ_PROPERTY, Some(object), Some(USER), 7)]);
-            let list = Descriptor::parse(&list).unwrap();
+            let list = SecurityDescriptor::parse(&list).unwrap();
             assert_eq!(list.grants(&token, READ_PROPERTY, &[RIGHT, set], USER), expected, "{object}");
         }
     }
@@ -290,18 +312,22 @@ mod tests {
     fn a_descriptor_without_a_list_grants_every_right() {
         let none = [&[1, 0, 0, 0x80][..], &[0; 16]].concat();
         assert!(
-            Descriptor::parse(&none).unwrap().grants(&BTreeSet::new(), CONTROL_ACCESS, &[RIGHT], USER)
-                == Grant::Given
+            SecurityDescriptor::parse(&none).unwrap().grants(
+                &BTreeSet::new(),
+                CONTROL_ACCESS,
+                &[RIGHT],
+                USER
+            ) == AccessDecision::Allowed
         );
     }
 
     proptest! {
         #[test]
         fn any_bytes_are_read_without_a_panic(bytes in any::<Vec<u8>>(), cut in any::<prop::sample::Index>()) {
-            Descriptor::parse(&bytes);
+            SecurityDescriptor::parse(&bytes);
             let whole = descriptor(&[entry(5, 0, 1, Some(RIGHT), Some(USER), 7), bytes]);
             let cut = cut.index(whole.len());
-            Descriptor::parse(&whole[..cut]);
+            SecurityDescriptor::parse(&whole[..cut]);
         }
     }
 }

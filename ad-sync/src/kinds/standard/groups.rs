@@ -1,40 +1,40 @@
 //! Follows nested groups by their own lists of members. `memberOf` is not used: whether a server has it, and whether it counts nested
 //! groups, depends on its configuration, and a filter on it would match nothing without an error.
 
-use super::server::GROUPS;
-use crate::connection::{Connection, Entry, filter};
-use crate::error::Fault;
+use super::server::GROUP_SCHEMA;
+use crate::connection::{LdapConnection, LdapEntry, filter};
+use crate::error::LdapRequestError;
 use crate::users::dialect::KnownMembers;
 use crate::users::identity;
-use crate::users::scope::{self, DYNAMIC};
+use crate::users::scope::{self, MEMBER_URL_ATTR};
 use futures::future::try_join_all;
 use ldap3::Scope;
-use passquorum_domain::directory::{DistinguishedName, NormalName, ObjectGuid};
-use passquorum_domain::policy::scope::Belonging;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::directory::{DistinguishedName, NormalizedDn, ObjectGuid};
+use passquorum_domain::policy::scope::ScopeMemberships;
+use passquorum_domain::ports::DirectoryErrorKind;
 use std::collections::{BTreeMap, BTreeSet};
 
-const BY_NAME: [&str; 2] = ["member", "uniqueMember"];
-const BY_ACCOUNT: &str = "memberUid";
-const NUMBER: &str = "gidNumber";
+const MEMBER_DN_ATTRS: [&str; 2] = ["member", "uniqueMember"];
+const MEMBER_UID_ATTR: &str = "memberUid";
+const GID_NUMBER_ATTR: &str = "gidNumber";
 /// The most groups that one filter names.
-const AT_ONCE: usize = 50;
+const MAX_FILTER_TERMS: usize = 50;
 
-fn key(dn: &str) -> Option<NormalName> {
+fn key(dn: &str) -> Option<NormalizedDn> {
     DistinguishedName::parse(dn).ok().map(|dn| dn.normalised())
 }
 
 /// A group whose members the access account can find. Any other counts as missing, so that a denial by it admits nobody.
 async fn searchable(
-    connection: &Connection,
+    connection: &LdapConnection,
     group: &DistinguishedName,
     attributes: &[&str],
-) -> Result<Option<Entry>, Fault> {
+) -> Result<Option<LdapEntry>, LdapRequestError> {
     let classes = [
         ("groupOfNames", "member"),
         ("groupOfMembers", "member"),
         ("groupOfUniqueNames", "uniqueMember"),
-        ("posixGroup", BY_ACCOUNT),
+        ("posixGroup", MEMBER_UID_ATTR),
     ];
     let visible =
         classes.map(|(class, list)| format!("(&(objectClass={class}){})", filter::is_visible(list)));
@@ -42,33 +42,33 @@ async fn searchable(
         connection,
         group,
         &filter::any_of(visible.into_iter()),
-        &[attributes, &[DYNAMIC]].concat(),
+        &[attributes, &[MEMBER_URL_ATTR]].concat(),
     )
     .await?;
-    Ok(found.filter(|group| group.text(DYNAMIC).is_none()))
+    Ok(found.filter(|group| group.text(MEMBER_URL_ATTR).is_none()))
 }
 
 fn holding(dn: &str) -> String {
-    BY_NAME.map(|list| filter::equal(list, dn)).concat()
+    MEMBER_DN_ATTRS.map(|list| filter::equal(list, dn)).concat()
 }
 
 pub(super) async fn of_user(
-    connection: &Connection,
+    connection: &LdapConnection,
     guid: ObjectGuid,
     groups: &[DistinguishedName],
-) -> Result<Belonging, Fault> {
-    let mut belonging = Belonging::default();
+) -> Result<ScopeMemberships, LdapRequestError> {
+    let mut belonging = ScopeMemberships::default();
     if groups.is_empty() {
         return Ok(belonging);
     }
-    let user = identity::read(connection, guid, &["uid", NUMBER]).await?;
+    let user = identity::read(connection, guid, &["uid", GID_NUMBER_ATTR]).await?;
     let mut proven_terms = vec![holding(user.dn())];
     let mut unproven_terms: Vec<_> =
-        user.texts(NUMBER).iter().map(|number| filter::equal(NUMBER, number)).collect();
+        user.texts(GID_NUMBER_ATTR).iter().map(|number| filter::equal(GID_NUMBER_ATTR, number)).collect();
     for uid in user.texts("uid") {
         let terms =
             if owns_uid(connection, &user, uid).await? { &mut proven_terms } else { &mut unproven_terms };
-        terms.push(filter::equal(BY_ACCOUNT, uid));
+        terms.push(filter::equal(MEMBER_UID_ATTR, uid));
     }
     let proven = search_groups(connection, proven_terms, BTreeSet::new()).await?;
     let all = search_groups(connection, unproven_terms, proven.clone()).await?;
@@ -85,7 +85,11 @@ pub(super) async fn of_user(
 
 /// Whether the `uid` names the entry, and no other user has it. A user who may write their entry can give it any other `uid`, such as that
 /// of a deleted member. These servers do not show the access account whether a user may.
-async fn owns_uid(connection: &Connection, user: &Entry, uid: &str) -> Result<bool, Fault> {
+async fn owns_uid(
+    connection: &LdapConnection,
+    user: &LdapEntry,
+    uid: &str,
+) -> Result<bool, LdapRequestError> {
     if !user.dn().to_lowercase().starts_with(&format!("uid={},", uid.to_lowercase())) {
         return Ok(false);
     }
@@ -95,13 +99,13 @@ async fn owns_uid(connection: &Connection, user: &Entry, uid: &str) -> Result<bo
 
 /// Adds the groups that match one of these filter terms to `known`, and the groups that hold them.
 async fn search_groups(
-    connection: &Connection,
+    connection: &LdapConnection,
     mut terms: Vec<String>,
-    mut known: BTreeSet<NormalName>,
-) -> Result<BTreeSet<NormalName>, Fault> {
+    mut known: BTreeSet<NormalizedDn>,
+) -> Result<BTreeSet<NormalizedDn>, LdapRequestError> {
     while !terms.is_empty() {
-        let batch = terms.split_off(terms.len().saturating_sub(AT_ONCE));
-        let filter = format!("(&{}{})", filter::any_of(batch.into_iter()), GROUPS.0);
+        let batch = terms.split_off(terms.len().saturating_sub(MAX_FILTER_TERMS));
+        let filter = format!("(&{}{})", filter::any_of(batch.into_iter()), GROUP_SCHEMA.0);
         for group in connection.search_all(connection.domain(), &filter, &["1.1"]).await? {
             if key(group.dn()).is_some_and(|key| known.insert(key)) {
                 terms.push(holding(group.dn()));
@@ -112,24 +116,28 @@ async fn search_groups(
 }
 
 pub(super) async fn members(
-    connection: &Connection,
+    connection: &LdapConnection,
     group: &DistinguishedName,
-) -> Result<KnownMembers, Fault> {
-    let all = connection.search_all(connection.domain(), GROUPS.0, &["1.1"]).await?;
+) -> Result<KnownMembers, LdapRequestError> {
+    let all = connection.search_all(connection.domain(), GROUP_SCHEMA.0, &["1.1"]).await?;
     let all = all.iter().filter_map(|one| DistinguishedName::parse(one.dn()).ok());
     let mut unvisited: BTreeMap<_, _> = all.map(|dn| (dn.normalised(), dn)).collect();
     let mut members = KnownMembers::default();
     let mut waiting = vec![group.clone()];
     while let Some(next) = waiting.pop() {
-        let found =
-            searchable(connection, &next, &[BY_NAME.as_slice(), &[BY_ACCOUNT, NUMBER]].concat()).await?;
-        let found = found.ok_or(Fault::Because(DirectoryReason::NotFound))?;
-        for name in BY_NAME.iter().flat_map(|list| found.texts(list)).filter_map(|dn| key(dn)) {
+        let found = searchable(
+            connection,
+            &next,
+            &[MEMBER_DN_ATTRS.as_slice(), &[MEMBER_UID_ATTR, GID_NUMBER_ATTR]].concat(),
+        )
+        .await?;
+        let found = found.ok_or(LdapRequestError::Reason(DirectoryErrorKind::NotFound))?;
+        for name in MEMBER_DN_ATTRS.iter().flat_map(|list| found.texts(list)).filter_map(|dn| key(dn)) {
             waiting.extend(unvisited.remove(&name));
             members.names.insert(name);
         }
-        members.accounts.extend(found.texts(BY_ACCOUNT).iter().map(|account| account.to_lowercase()));
-        members.numbers.extend(found.number(NUMBER));
+        members.accounts.extend(found.texts(MEMBER_UID_ATTR).iter().map(|account| account.to_lowercase()));
+        members.numbers.extend(found.number(GID_NUMBER_ATTR));
     }
     Ok(members)
 }

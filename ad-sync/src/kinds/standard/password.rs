@@ -5,23 +5,23 @@
 
 use super::policies::{PolicyUser, now};
 use super::server::StandardServer;
-use crate::connection::{Change, Connection, PASSWORD_POLICY, ber};
-use crate::error::Fault;
+use crate::connection::{AttributeChange, LdapConnection, PASSWORD_POLICY_OID, ber};
+use crate::error::LdapRequestError;
 use crate::pool::ControllerLease;
 use ldap3::LdapResult;
 use ldap3::controls::Control;
 use ldap3::exop::PasswordModify;
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::ports::{BarredReason, BrokenRule, DirectoryReason, PasswordCheck};
+use passquorum_domain::ports::{BarredReason, DirectoryErrorKind, PasswordCheck, PasswordRuleError};
 
 /// The errors of the control (draft-behera-ldap-password-policy, 6.2).
-const EXPIRED: u8 = 0;
-const LOCKED: u8 = 1;
+const PASSWORD_EXPIRED: u8 = 0;
+const ACCOUNT_LOCKED: u8 = 1;
 const CHANGE_AFTER_RESET: u8 = 2;
 const TOO_SIMPLE: u8 = 5;
 const TOO_SHORT: u8 = 6;
 const TOO_YOUNG: u8 = 7;
-const USED_BEFORE: u8 = 8;
+const PASSWORD_IN_HISTORY: u8 = 8;
 
 const CONSTRAINT_VIOLATION: u32 = 19;
 /// What 389 answers for a user without a password.
@@ -30,7 +30,7 @@ const INVALID_CREDENTIALS: u32 = 49;
 const UNWILLING_TO_PERFORM: u32 = 53;
 
 fn policy_error(result: &LdapResult) -> Option<u8> {
-    let control = result.ctrls.iter().find(|Control(_, control)| control.ctype == PASSWORD_POLICY)?;
+    let control = result.ctrls.iter().find(|Control(_, control)| control.ctype == PASSWORD_POLICY_OID)?;
     ber::policy_error(control.1.val.as_deref()?)
 }
 
@@ -39,62 +39,64 @@ pub(super) async fn bind(
     lease: &ControllerLease<'_>,
     user: &PolicyUser,
     password: &Password,
-) -> Result<(PasswordCheck, Option<Connection>), Fault> {
+) -> Result<(PasswordCheck, Option<LdapConnection>), LdapRequestError> {
     let (answer, connection) = lease.bind_as(user.entry.dn(), password.expose()).await?;
     let status = user.state.status;
     let is_bound = answer.rc == 0;
     let check = match (answer.rc, policy_error(&answer)) {
         _ if status.disabled => PasswordCheck::Barred(BarredReason::Disabled),
-        (0, Some(EXPIRED | CHANGE_AFTER_RESET)) | (INVALID_CREDENTIALS, Some(EXPIRED)) => {
+        (0, Some(PASSWORD_EXPIRED | CHANGE_AFTER_RESET)) | (INVALID_CREDENTIALS, Some(PASSWORD_EXPIRED)) => {
             PasswordCheck::RightButMustChange
         }
         (0, _) => PasswordCheck::Right,
         _ if status.expired => PasswordCheck::Barred(BarredReason::Expired),
-        (_, Some(LOCKED)) | (CONSTRAINT_VIOLATION, _) => PasswordCheck::Barred(BarredReason::Locked),
+        (_, Some(ACCOUNT_LOCKED)) | (CONSTRAINT_VIOLATION, _) => PasswordCheck::Barred(BarredReason::Locked),
         // OpenLDAP tells of a lock only with ppolicy_use_lockout.
         (INVALID_CREDENTIALS, _) if status.locked => PasswordCheck::Barred(BarredReason::Locked),
         (INVALID_CREDENTIALS | INAPPROPRIATE_AUTHENTICATION, _) => PasswordCheck::Wrong,
         (UNWILLING_TO_PERFORM, _) => PasswordCheck::Barred(BarredReason::Restricted),
-        _ => return Err(Fault::Refused(answer)),
+        _ => return Err(LdapRequestError::Refused(answer)),
     };
     Ok((check, is_bound.then_some(connection)))
 }
 
 /// With the old password, `connection` is the user's own.
 async fn set(
-    connection: &Connection,
+    connection: &LdapConnection,
     user: &PolicyUser,
     old: Option<&Password>,
     new: &Password,
-) -> Result<(), Fault> {
+) -> Result<(), LdapRequestError> {
     let user_id = old.is_none().then(|| user.entry.dn());
     let request =
         PasswordModify { user_id, old_pass: old.map(Password::expose), new_pass: Some(new.expose()) };
     let result = match connection.modify_password(request).await {
-        Err(Fault::Refused(result)) => result,
+        Err(LdapRequestError::Refused(result)) => result,
         outcome => return outcome,
     };
     let is_short = new.expose().chars().count() < user.policy.rules.min_length as usize;
     let rule = match (policy_error(&result), result.rc) {
         // 389 has one error for all its rules on the text of a password.
-        (Some(TOO_SIMPLE), _) if is_short => BrokenRule::TooShort,
-        (Some(TOO_SIMPLE), _) => BrokenRule::TooSimple,
-        (Some(TOO_SHORT), _) => BrokenRule::TooShort,
-        (Some(TOO_YOUNG), _) => BrokenRule::TooYoung,
-        (Some(USED_BEFORE), _) => BrokenRule::UsedBefore,
-        (_, CONSTRAINT_VIOLATION) => return Err(Fault::Because(DirectoryReason::PasswordPolicy)),
-        _ => return Err(Fault::Refused(result)),
+        (Some(TOO_SIMPLE), _) if is_short => PasswordRuleError::TooShort,
+        (Some(TOO_SIMPLE), _) => PasswordRuleError::TooSimple,
+        (Some(TOO_SHORT), _) => PasswordRuleError::TooShort,
+        (Some(TOO_YOUNG), _) => PasswordRuleError::TooYoung,
+        (Some(PASSWORD_IN_HISTORY), _) => PasswordRuleError::UsedBefore,
+        (_, CONSTRAINT_VIOLATION) => {
+            return Err(LdapRequestError::Reason(DirectoryErrorKind::PasswordPolicy));
+        }
+        _ => return Err(LdapRequestError::Refused(result)),
     };
-    Err(Fault::Because(DirectoryReason::PasswordRule(rule)))
+    Err(LdapRequestError::Reason(DirectoryErrorKind::PasswordRule(rule)))
 }
 
 pub(super) async fn reset(
     server: &dyn StandardServer,
-    connection: &Connection,
+    connection: &LdapConnection,
     user: &PolicyUser,
     new: &Password,
     must_change: bool,
-) -> Result<(), Fault> {
+) -> Result<(), LdapRequestError> {
     server.guard_reset(connection, &user.entry).await?;
     set_at_any_age(server, connection, user, new).await?;
     // With a policy that demands changes, the server may have set the mark itself.
@@ -111,7 +113,7 @@ pub(super) async fn reset(
                 "a password was set, but not whether it must be changed; see passquorum directory check"
             );
             // A temporary password that lasts is not what was asked for.
-            if must_change { Err(Fault::NoAnswer) } else { Ok(()) }
+            if must_change { Err(LdapRequestError::NoResponse) } else { Ok(()) }
         }
     }
 }
@@ -119,24 +121,25 @@ pub(super) async fn reset(
 /// These servers hold a reset to the minimum age too. A user who has forgotten a young password could not get any new one.
 async fn set_at_any_age(
     server: &dyn StandardServer,
-    connection: &Connection,
+    connection: &LdapConnection,
     user: &PolicyUser,
     new: &Password,
-) -> Result<(), Fault> {
+) -> Result<(), LdapRequestError> {
     let dn = user.entry.dn();
     let (attribute, exempt) = server.minimum_age_exemption();
     let is_young = user.policy.minimum_age.is_some();
     match set(connection, user, None, new).await {
-        Err(Fault::Because(DirectoryReason::PasswordRule(BrokenRule::TooYoung))) => {}
+        Err(LdapRequestError::Reason(DirectoryErrorKind::PasswordRule(PasswordRuleError::TooYoung))) => {}
         // 389 does not always say which rule it is.
-        Err(Fault::Because(DirectoryReason::PasswordPolicy)) if is_young => {}
+        Err(LdapRequestError::Reason(DirectoryErrorKind::PasswordPolicy)) if is_young => {}
         outcome => return outcome,
     }
-    connection.modify(dn, vec![Change::SetAll(attribute, exempt)], Vec::new()).await?;
+    connection.modify(dn, vec![AttributeChange::SetAll(attribute, exempt)], Vec::new()).await?;
     let outcome = set(connection, user, None, new).await;
     let before = user.entry.values(attribute).into_iter().map(<[u8]>::to_vec).collect();
-    if matches!(outcome, Err(Fault::Because(_) | Fault::Refused(_)))
-        && let Err(fault) = connection.modify(dn, vec![Change::SetAll(attribute, before)], Vec::new()).await
+    if matches!(outcome, Err(LdapRequestError::Reason(_) | LdapRequestError::Refused(_)))
+        && let Err(fault) =
+            connection.modify(dn, vec![AttributeChange::SetAll(attribute, before)], Vec::new()).await
     {
         tracing::warn!(dn, attribute, ?fault, "could not restore an attribute after a refused reset");
     }
@@ -149,13 +152,13 @@ pub(super) async fn change(
     user: &PolicyUser,
     old: &Password,
     new: &Password,
-) -> Result<(), Fault> {
-    Err(Fault::Because(match bind(lease, user, old).await? {
-        (PasswordCheck::Wrong, _) => DirectoryReason::WrongPassword,
-        (PasswordCheck::Barred(BarredReason::Locked), _) => DirectoryReason::AccountLocked,
-        (PasswordCheck::Barred(BarredReason::Expired), _) => DirectoryReason::AccountExpired,
-        (PasswordCheck::Barred(_), _) => DirectoryReason::AccountDisabled,
-        _ if !user.policy.users_may_change => DirectoryReason::CannotChange,
+) -> Result<(), LdapRequestError> {
+    Err(LdapRequestError::Reason(match bind(lease, user, old).await? {
+        (PasswordCheck::Wrong, _) => DirectoryErrorKind::WrongPassword,
+        (PasswordCheck::Barred(BarredReason::Locked), _) => DirectoryErrorKind::AccountLocked,
+        (PasswordCheck::Barred(BarredReason::Expired), _) => DirectoryErrorKind::AccountExpired,
+        (PasswordCheck::Barred(_), _) => DirectoryErrorKind::AccountDisabled,
+        _ if !user.policy.users_may_change => DirectoryErrorKind::CannotChange,
         (_, Some(own)) => return set(&own, user, Some(old), new).await,
         // An expired password is known to be right, but opens no connection.
         (_, None) => return reset(server, &lease.connection, user, new, false).await,

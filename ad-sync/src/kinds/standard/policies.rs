@@ -1,8 +1,8 @@
 //! Finds the password policy of each user of one request.
 
-use super::server::{OWN_POLICY, ServerPolicy, StandardServer};
-use crate::connection::{Connection, Entry, filter};
-use crate::error::Fault;
+use super::server::{ServerPolicy, StandardServer, USER_POLICY_ATTR};
+use crate::connection::{LdapConnection, LdapEntry, filter};
+use crate::error::LdapRequestError;
 use crate::users::dialect::AccountState;
 use crate::users::{identity, scope};
 use passquorum_domain::directory::{DistinguishedName, DomainLockout, ObjectGuid, RulesSource};
@@ -17,18 +17,18 @@ pub(super) fn now() -> Timestamp {
 }
 
 /// Reads each policy once.
-pub(super) struct Policies<'a> {
+pub(super) struct ServerPolicyCache<'a> {
     server: &'a dyn StandardServer,
-    connection: &'a Connection,
+    connection: &'a LdapConnection,
     pub(super) default: ServerPolicy,
     own: BTreeMap<DistinguishedName, ServerPolicy>,
 }
 
-impl<'a> Policies<'a> {
+impl<'a> ServerPolicyCache<'a> {
     pub(super) async fn read(
         server: &'a dyn StandardServer,
-        connection: &'a Connection,
-    ) -> Result<Self, Fault> {
+        connection: &'a LdapConnection,
+    ) -> Result<Self, LdapRequestError> {
         Ok(Self {
             server,
             connection,
@@ -37,24 +37,25 @@ impl<'a> Policies<'a> {
         })
     }
 
-    pub(super) async fn of(&mut self, user: &Entry) -> Result<ServerPolicy, Fault> {
-        let named = user.text(OWN_POLICY).and_then(|dn| DistinguishedName::parse(dn).ok());
+    pub(super) async fn of(&mut self, user: &LdapEntry) -> Result<ServerPolicy, LdapRequestError> {
+        let named = user.text(USER_POLICY_ATTR).and_then(|dn| DistinguishedName::parse(dn).ok());
         let Some(dn) = named.filter(|_| self.default.allows_own) else { return Ok(self.default.clone()) };
         if let Some(known) = self.own.get(&dn) {
             return Ok(known.clone());
         }
-        let policy = match scope::object(self.connection, &dn, filter::ANY, self.server.policies().1).await? {
-            Some(entry) => self.server.policy(&entry, RulesSource::Pso(dn.clone())),
-            None => {
-                let mut policy = self.default.clone();
-                policy.rules.source = RulesSource::UnreadablePso(dn.clone());
-                policy
-            }
-        };
+        let policy =
+            match scope::object(self.connection, &dn, filter::ANY_OBJECT, self.server.policies().1).await? {
+                Some(entry) => self.server.policy(&entry, RulesSource::Pso(dn.clone())),
+                None => {
+                    let mut policy = self.default.clone();
+                    policy.rules.source = RulesSource::UnreadablePso(dn.clone());
+                    policy
+                }
+            };
         Ok(self.own.entry(dn).or_insert(policy).clone())
     }
 
-    pub(super) async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, Fault> {
+    pub(super) async fn strictest_lockout(&self) -> Result<Option<DomainLockout>, LdapRequestError> {
         let (filter, attributes) = self.server.policies();
         let all = self.connection.search_all(self.connection.domain(), filter, attributes).await?;
         let lockouts = all.iter().filter_map(|entry| self.server.policy(entry, RulesSource::Domain).lockout);
@@ -64,7 +65,7 @@ impl<'a> Policies<'a> {
 
 /// A user with all that decides about their password.
 pub(super) struct PolicyUser {
-    pub(super) entry: Entry,
+    pub(super) entry: LdapEntry,
     pub(super) policy: ServerPolicy,
     pub(super) state: AccountState,
 }
@@ -72,12 +73,12 @@ pub(super) struct PolicyUser {
 impl PolicyUser {
     pub(super) async fn read(
         server: &dyn StandardServer,
-        connection: &Connection,
+        connection: &LdapConnection,
         guid: ObjectGuid,
         further: &[&str],
-    ) -> Result<Self, Fault> {
+    ) -> Result<Self, LdapRequestError> {
         let entry = identity::read(connection, guid, &[server.state_attributes(), further].concat()).await?;
-        let policy = Policies::read(server, connection).await?.of(&entry).await?;
+        let policy = ServerPolicyCache::read(server, connection).await?.of(&entry).await?;
         Ok(Self { state: server.state(&entry, &policy, now()), entry, policy })
     }
 }

@@ -1,21 +1,21 @@
 //! What differs between the servers that follow the standards: how each writes a password policy and the state of an account.
 
-use crate::connection::schema::Schema;
-use crate::connection::{Change, Connection, Entry};
-use crate::error::Fault;
+use crate::connection::schema::LdapSchema;
+use crate::connection::{AttributeChange, LdapConnection, LdapEntry};
+use crate::error::LdapRequestError;
 use crate::users::dialect::AccountState;
 use async_trait::async_trait;
 use passquorum_domain::directory::{DomainLockout, DomainPasswordRules, RulesSource};
 use passquorum_domain::types::time::{Span, Timestamp};
 
 /// The attribute of a user that names a policy of their own.
-pub(crate) const OWN_POLICY: &str = "pwdPolicySubentry";
+pub(crate) const USER_POLICY_ATTR: &str = "pwdPolicySubentry";
 
-pub(crate) const GROUPS: (&str, &str) = (
+pub(crate) const GROUP_SCHEMA: (&str, &str) = (
     "(|(objectClass=groupOfNames)(objectClass=groupOfUniqueNames)(objectClass=groupOfMembers)(objectClass=posixGroup))",
     "cn",
 );
-pub(crate) const CONTAINERS: (&str, &str) = ("(objectClass=organizationalUnit)", "ou");
+pub(crate) const CONTAINER_SCHEMA: (&str, &str) = ("(objectClass=organizationalUnit)", "ou");
 
 #[derive(Clone)]
 pub(crate) struct ServerPolicy {
@@ -30,7 +30,7 @@ pub(crate) struct ServerPolicy {
     pub(crate) users_may_change: bool,
     /// Whether the server takes no new password without the old one.
     pub(crate) forbids_resets: bool,
-    /// Whether [`OWN_POLICY`] counts.
+    /// Whether [`USER_POLICY_ATTR`] counts.
     pub(crate) allows_own: bool,
 }
 
@@ -51,9 +51,9 @@ impl ServerPolicy {
 
 #[async_trait]
 pub(crate) trait StandardServer: Sync {
-    fn schema(&self) -> &'static Schema;
+    fn schema(&self) -> &'static LdapSchema;
 
-    /// The attributes of a user that [`Self::state`] reads, with `cn` and [`OWN_POLICY`].
+    /// The attributes of a user that [`Self::state`] reads, with `cn` and [`USER_POLICY_ATTR`].
     fn state_attributes(&self) -> &'static [&'static str];
 
     /// Those that the access account writes, each with any valid value.
@@ -62,41 +62,41 @@ pub(crate) trait StandardServer: Sync {
     /// The filter for password policies, and their attributes.
     fn policies(&self) -> (&'static str, &'static [&'static str]);
 
-    fn policy(&self, entry: &Entry, source: RulesSource) -> ServerPolicy;
+    fn policy(&self, entry: &LdapEntry, source: RulesSource) -> ServerPolicy;
 
-    async fn default_policy(&self, connection: &Connection) -> Result<ServerPolicy, Fault>;
+    async fn default_policy(&self, connection: &LdapConnection) -> Result<ServerPolicy, LdapRequestError>;
 
-    fn state(&self, user: &Entry, policy: &ServerPolicy, now: Timestamp) -> AccountState;
+    fn state(&self, user: &LdapEntry, policy: &ServerPolicy, now: Timestamp) -> AccountState;
 
     /// Fails if a reset would do more than set the password and unlock the account.
-    async fn guard_reset(&self, _: &Connection, _user: &Entry) -> Result<(), Fault> {
+    async fn guard_reset(&self, _: &LdapConnection, _user: &LdapEntry) -> Result<(), LdapRequestError> {
         Ok(())
     }
 
     /// Never enables the account.
-    fn unlocking(&self, user: &Entry) -> Vec<Change<'static>>;
+    fn unlocking(&self, user: &LdapEntry) -> Vec<AttributeChange<'static>>;
 
-    fn enabling(&self) -> Change<'static>;
+    fn enabling(&self) -> AttributeChange<'static>;
 
-    fn disabling(&self) -> Change<'static>;
+    fn disabling(&self) -> AttributeChange<'static>;
 
     /// Sets the mark that the password must be changed.
-    fn demanding(&self) -> Change<'static>;
+    fn demanding(&self) -> AttributeChange<'static>;
 
     /// Removes it from a password that was set just now.
-    fn not_demanding(&self, policy: &ServerPolicy, now: Timestamp) -> Change<'static>;
+    fn not_demanding(&self, policy: &ServerPolicy, now: Timestamp) -> AttributeChange<'static>;
 
     /// The attribute that keeps a young password from being replaced, and the values with which it does not.
     fn minimum_age_exemption(&self) -> (&'static str, Vec<Vec<u8>>);
 }
 
 /// A count; `None` if it is 0 or not set.
-pub(crate) fn positive(entry: &Entry, attribute: &str) -> Option<u32> {
+pub(crate) fn positive(entry: &LdapEntry, attribute: &str) -> Option<u32> {
     entry.number(attribute).and_then(|number| u32::try_from(number).ok()).filter(|number| *number > 0)
 }
 
 /// Seconds, or a number with the unit `m`, `h` or `d`, as 389 allows; `None` if it is 0 or not set.
-pub(crate) fn duration(entry: &Entry, attribute: &str) -> Option<Span> {
+pub(crate) fn duration(entry: &LdapEntry, attribute: &str) -> Option<Span> {
     let text = entry.text(attribute)?.to_lowercase();
     let units = [("d", 86_400), ("h", 3600), ("m", 60), ("s", 1), ("", 1)];
     let (number, seconds) =

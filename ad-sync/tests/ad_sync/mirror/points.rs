@@ -2,31 +2,31 @@
 
 use super::*;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::connection_point::{FoundPoint, Point};
-use passquorum_domain::projections::points::REFRESH;
+use passquorum_domain::ports::connection_point::{ConnectionPoint, ExistingPoint};
+use passquorum_domain::projections::points::REFRESH_INTERVAL;
 
 /// Points in memory, with a record of each write and each removal.
 #[derive(Default)]
 pub(super) struct FakePoints {
-    held: Mutex<Vec<FoundPoint>>,
+    held: Mutex<Vec<ExistingPoint>>,
     written: Mutex<Vec<(String, Timestamp)>>,
     removed: Mutex<Vec<String>>,
 }
 
 #[async_trait]
 impl ConnectionPoints for FakePoints {
-    async fn mark(&self) -> Result<Mark, PointsError> {
-        Ok(Mark::of(&format!("{:?}", self.held.lock().unwrap())))
+    async fn mark(&self) -> Result<ChangeMarker, PointsError> {
+        Ok(ChangeMarker::of(&format!("{:?}", self.held.lock().unwrap())))
     }
 
-    async fn list(&self) -> Result<Vec<FoundPoint>, PointsError> {
+    async fn list(&self) -> Result<Vec<ExistingPoint>, PointsError> {
         Ok(self.held.lock().unwrap().clone())
     }
 
     async fn publish(
         &self,
-        seen: Option<&FoundPoint>,
-        point: &Point,
+        seen: Option<&ExistingPoint>,
+        point: &ConnectionPoint,
         stamp: Timestamp,
         fence: Fence,
     ) -> Result<(), PointsError> {
@@ -34,7 +34,7 @@ impl ConnectionPoints for FakePoints {
         let present = held.iter().position(|held| held.name == point.name());
         assert_eq!(present.map(|place| held[place].clone()).as_ref(), seen, "only the mirror writes here");
         present.map(|place| held.remove(place));
-        held.push(FoundPoint {
+        held.push(ExistingPoint {
             dn: DistinguishedName::parse(&format!("CN={},DC=x", point.name())).unwrap(),
             name: point.name(),
             keywords: point.keywords(stamp),
@@ -46,7 +46,7 @@ impl ConnectionPoints for FakePoints {
         Ok(())
     }
 
-    async fn remove(&self, point: &FoundPoint) -> Result<(), PointsError> {
+    async fn remove(&self, point: &ExistingPoint) -> Result<(), PointsError> {
         self.held.lock().unwrap().retain(|held| held != point);
         self.removed.lock().unwrap().push(point.name.clone());
         Ok(())
@@ -62,12 +62,12 @@ async fn points_are_published_refreshed_when_old_and_moved_with_the_url() {
     let written = || world.points.written.lock().unwrap().clone();
     assert_eq!(written().len(), 1);
     assert_eq!(written()[0].0, "https://one.example/PMUser/");
-    let hour = Duration::from_millis(REFRESH.0);
+    let hour = Duration::from_millis(REFRESH_INTERVAL.0);
     world.pass(hour / 2).await;
     assert_eq!(written().len(), 1, "nothing is written while the points are recent and right");
     world.pass(hour / 2 + TIMING.recheck).await;
     assert_eq!(written().len(), 2);
-    assert!(written()[1].1.since(written()[0].1) >= REFRESH);
+    assert!(written()[1].1.since(written()[0].1) >= REFRESH_INTERVAL);
     let url = "https://elsewhere.example".parse().unwrap();
     world.realm.apply(Action::SetSiteUrl { node: NODE, seen: "https://one.example".into(), url });
     world.pass(TIMING.retry_min).await;
@@ -77,7 +77,7 @@ async fn points_are_published_refreshed_when_old_and_moved_with_the_url() {
 #[tokio::test(start_paused = true)]
 async fn points_of_removed_nodes_are_deleted_and_foreign_ones_stay() {
     let mut world = World::start();
-    let stranger = |name: &str| FoundPoint {
+    let stranger = |name: &str| ExistingPoint {
         dn: DistinguishedName::parse(&format!("CN={name},DC=x")).unwrap(),
         name: name.to_owned(),
         keywords: vec!["CONFIGURATION.SERVER_URLS=https://old.example/".to_owned()],
@@ -115,7 +115,8 @@ async fn a_new_term_raises_the_fence_of_each_point_and_changes_by_others_are_cor
 async fn while_another_leader_has_the_container_no_point_is_changed() {
     let mut world = World::start();
     let found = Fence { term: 9, index: 1 };
-    *world.container.held.lock().unwrap() = Some(Held { fence: found, document: Blob::from(&b"newer"[..]) });
+    *world.container.held.lock().unwrap() =
+        Some(ContainerContent { fence: found, document: Blob::from(&b"newer"[..]) });
     world.realm.lead(NODE, 2);
     world.until(|status| *status == MirrorStatus::SteppedBack { found }).await;
     world.pass(TIMING.recheck * 2).await;

@@ -4,10 +4,10 @@
 use crate::domain_controller::{BASE, DomainController};
 use crate::people::{dn, first_password, one, password};
 use passquorum_domain::directory::{ClientController, DistinguishedName, LoginName, UserRecord};
-use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
+use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
 use passquorum_domain::ports::{
-    CheckOutcome, Directory, DirectoryError, Found, Listing, PasswordCheck, ResetOptions, RightsAsked,
-    UserPages,
+    CheckOutcome, Directory, DirectoryError, PasswordCheck, ResetOptions, RightsQuery, UserFilter,
+    UserLookup, UserPages,
 };
 use passquorum_domain::types::blob::Blob;
 use std::sync::Arc;
@@ -164,7 +164,7 @@ pub(super) struct Visit {
     round: u8,
     directory: Arc<dyn Directory>,
     user: UserRecord,
-    held: HeldProfile,
+    held: DirectoryProfile,
     pages: Option<Box<dyn UserPages>>,
 }
 
@@ -177,7 +177,7 @@ impl Visit {
         let held = directory.read_profile(&user.user).await.unwrap();
         let mut pages = None;
         if call == Call::NextPage {
-            let listing = Listing { below: Some(crowd()), ..Listing::default() };
+            let listing = UserFilter { below: Some(crowd()), ..UserFilter::default() };
             let mut begun = directory.list(&listing).await.unwrap();
             let first = begun.next().await.unwrap().unwrap();
             assert!(first.iter().all(|listed| listed.user.dc == dc));
@@ -207,7 +207,7 @@ impl Visit {
             Call::PasswordRules => assert_eq!(directory.password_rules(user).await?.min_length, 8),
             Call::ReadProfile => assert_eq!(directory.read_profile(user).await?, self.held),
             Call::List => {
-                let listing = Listing { below: Some(crowd()), ..Listing::default() };
+                let listing = UserFilter { below: Some(crowd()), ..UserFilter::default() };
                 let page = directory.list(&listing).await?.next().await?.unwrap();
                 assert!(page.len() == 1000 && page.iter().all(|listed| listed.user.dc != dc));
             }
@@ -216,11 +216,11 @@ impl Visit {
             Call::CheckEach => {
                 let checks = directory.check_each().await;
                 let [dead, alive] = checks.as_slice() else { panic!("{checks:?}") };
-                assert!(matches!(dead.outcome, CheckOutcome::Fails(_)) && dead.dc == dc, "{dead:?}");
-                assert_eq!(alive.outcome, CheckOutcome::Serves);
+                assert!(matches!(dead.outcome, CheckOutcome::Failed(_)) && dead.dc == dc, "{dead:?}");
+                assert_eq!(alive.outcome, CheckOutcome::Healthy);
             }
             Call::Rights => {
-                let asked = RightsAsked { users: vec![name], ..RightsAsked::default() };
+                let asked = RightsQuery { users: vec![name], ..RightsQuery::default() };
                 assert_ne!(directory.rights(&asked).await?.unwrap().dc, dc);
             }
             Call::CheckPassword => {
@@ -248,8 +248,8 @@ impl Visit {
     }
 }
 
-fn is_another_controllers(record: &UserRecord, found: &Found) {
-    let Found::One(found) = found else { panic!("{found:?}") };
+fn is_another_controllers(record: &UserRecord, found: &UserLookup) {
+    let UserLookup::One(found) = found else { panic!("{found:?}") };
     assert_eq!(found.user.guid, record.user.guid);
     assert_ne!(found.user.dc, record.user.dc);
 }

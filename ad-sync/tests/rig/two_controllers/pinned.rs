@@ -5,11 +5,11 @@
 use crate::domain_controller::BASE;
 use crate::ldaps::SERVICE_PASSWORD;
 use crate::people::{CONNECTION, dn};
-use passquorum_ad_sync::{Names, container, points};
+use passquorum_ad_sync::{DnsResolver, connection_points, container};
 use passquorum_domain::config::LdapsSettings;
-use passquorum_domain::ports::connection_point::{FoundPoint, Owner, Point};
+use passquorum_domain::ports::connection_point::{ConnectionPoint, ExistingPoint, PointOwner};
 use passquorum_domain::ports::{
-    ConnectionPoints, Container, ContainerError, DirectoryError, Fence, PointsError,
+    ConnectionPoints, ContainerError, DirectoryError, Fence, PointsError, StorageContainer,
 };
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{NodeId, RealmId};
@@ -61,9 +61,9 @@ impl Duty {
         20 + self as u64
     }
 
-    fn point(self) -> Point {
+    fn point(self) -> ConnectionPoint {
         let node = self.number();
-        Point {
+        ConnectionPoint {
             realm: REALM,
             node: NodeId(node),
             offer: None,
@@ -75,19 +75,19 @@ impl Duty {
 /// A leader right before one of its duties.
 pub(super) struct Leader {
     duty: Duty,
-    container: Arc<dyn Container>,
+    container: Arc<dyn StorageContainer>,
     points: Arc<dyn ConnectionPoints>,
-    seen: Option<FoundPoint>,
+    seen: Option<ExistingPoint>,
 }
 
 impl Leader {
-    pub(super) fn new(duty: Duty, settings: &LdapsSettings, names: &Arc<Names>) -> Self {
+    pub(super) fn new(duty: Duty, settings: &LdapsSettings, names: &Arc<DnsResolver>) -> Self {
         let name = dn(&format!("CN=Container {},OU=Svc,{BASE}", duty.number()));
         let to_container = Arc::clone(names);
         let to_points = Arc::clone(names);
         let container =
             container::open(REALM, CONNECTION, settings, to_container, SERVICE_PASSWORD.into(), &name);
-        let points = points::open(REALM, CONNECTION, settings, to_points, SERVICE_PASSWORD.into());
+        let points = connection_points::open(REALM, CONNECTION, settings, to_points, SERVICE_PASSWORD.into());
         Self { duty, container: container.unwrap(), points: points.unwrap(), seen: None }
     }
 
@@ -104,9 +104,9 @@ impl Leader {
         self
     }
 
-    async fn point(&self) -> Option<FoundPoint> {
+    async fn point(&self) -> Option<ExistingPoint> {
         let mut found = self.points.list().await.unwrap();
-        found.retain(|found| found.owner(REALM) == Owner::Node { node: NodeId(self.duty.number()) });
+        found.retain(|found| found.owner(REALM) == PointOwner::Node { node: NodeId(self.duty.number()) });
         found.pop()
     }
 

@@ -1,7 +1,9 @@
 //! A directory in memory that evaluates the client's filters and can fail at a chosen write.
 
 use super::DOMAIN;
-use crate::directory::{Directory, DirectoryError, Entry, Scope, Search, escaped};
+use crate::directory::{
+    ClientDirectory, ClientDirectoryError, ClientEntry, ClientSearch, ClientSearchScope, escaped,
+};
 use std::collections::BTreeMap;
 
 type Object = BTreeMap<String, Vec<Vec<u8>>>;
@@ -40,8 +42,8 @@ impl Memory {
         self.objects.remove(dn);
     }
 
-    pub(super) fn entry(&self, dn: &str) -> Entry {
-        Entry::new(dn.to_owned(), self.objects.get(dn).cloned().unwrap_or_default())
+    pub(super) fn entry(&self, dn: &str) -> ClientEntry {
+        ClientEntry::new(dn.to_owned(), self.objects.get(dn).cloned().unwrap_or_default())
     }
 
     pub(super) fn texts(&self, dn: &str, attribute: &str) -> Vec<String> {
@@ -71,24 +73,31 @@ fn same(value: &[u8], wanted: &str) -> bool {
     escaped(value).eq_ignore_ascii_case(wanted)
 }
 
-impl Directory for Memory {
-    fn search(&mut self, search: Search<'_>) -> Result<Vec<Entry>, DirectoryError> {
+impl ClientDirectory for Memory {
+    fn search(&mut self, search: ClientSearch<'_>) -> Result<Vec<ClientEntry>, ClientDirectoryError> {
         if self.is_down {
-            return Err(DirectoryError("no controller answers".to_owned()));
+            return Err(ClientDirectoryError("no controller answers".to_owned()));
         }
         let is_in_scope = |dn: &&String| match search.scope {
-            Scope::Object => dn.eq_ignore_ascii_case(search.base),
-            Scope::Children => dn.split_once(',').is_some_and(|(_, parent)| parent == search.base),
-            Scope::Subtree => dn.ends_with(search.base),
+            ClientSearchScope::Object => dn.eq_ignore_ascii_case(search.base),
+            ClientSearchScope::Children => {
+                dn.split_once(',').is_some_and(|(_, parent)| parent == search.base)
+            }
+            ClientSearchScope::Subtree => dn.ends_with(search.base),
         };
         let found = self.objects.keys().filter(is_in_scope).filter(|dn| self.matches(dn, search.filter));
         let asked = |(name, _): &(String, _)| search.attributes.contains(&name.as_str());
         Ok(found
-            .map(|dn| Entry::new(dn.clone(), self.objects[dn].clone().into_iter().filter(asked)))
+            .map(|dn| ClientEntry::new(dn.clone(), self.objects[dn].clone().into_iter().filter(asked)))
             .collect())
     }
 
-    fn write_keywords(&mut self, dn: &str, class: &str, keywords: &[String]) -> Result<(), DirectoryError> {
+    fn write_keywords(
+        &mut self,
+        dn: &str,
+        class: &str,
+        keywords: &[String],
+    ) -> Result<(), ClientDirectoryError> {
         assert!(!keywords.is_empty() && keywords.iter().all(|keyword| keyword.len() <= 256));
         self.on_write.iter().for_each(|run| run());
         let failure = self.fails.filter(|(at, _)| *at == self.writes).map(|(_, failure)| failure);
@@ -98,7 +107,7 @@ impl Directory for Memory {
             // A controller keeps no order.
             self.set(dn, "keywords", &keywords.iter().rev().collect::<Vec<_>>());
         }
-        failure.map_or(Ok(()), |failure| Err(DirectoryError(format!("{failure:?}"))))
+        failure.map_or(Ok(()), |failure| Err(ClientDirectoryError(format!("{failure:?}"))))
     }
 }
 
@@ -110,8 +119,9 @@ fn a_value_cannot_change_a_filter() {
 #[test]
 fn a_guid_is_read_in_the_byte_order_of_active_directory() {
     let stored = b"\x33\x22\x11\x00\x55\x44\x77\x66\x88\x99\xaa\xbb\xcc\xdd\xee\xff";
-    let guid =
-        |bytes: &[u8]| Entry::new(String::new(), [("OBJECTGUID".to_owned(), vec![bytes.to_vec()])]).guid();
+    let guid = |bytes: &[u8]| {
+        ClientEntry::new(String::new(), [("OBJECTGUID".to_owned(), vec![bytes.to_vec()])]).guid()
+    };
     assert_eq!(guid(stored), Some(super::LAPTOP));
     assert_eq!(guid(&stored[1..]), None);
 }

@@ -1,8 +1,8 @@
 //! The rights of the client's files, and its log.
 
 use super::World;
-use crate::log::{FILE_SIZE, Log};
-use crate::settings::Settings;
+use crate::log::{ClientLog, MAX_FILE_BYTES};
+use crate::settings::ClientSettings;
 use std::fs;
 
 #[cfg(unix)]
@@ -47,9 +47,9 @@ fn keys_in_the_first_format_stay_readable() {
 fn each_level_includes_those_before_it() {
     for (level, lines) in [("None", 0), ("Error", 1), ("Warning", 2), ("Info", 3), ("All", 4)] {
         let folder = tempfile::tempdir().unwrap();
-        let mut settings = Settings::read(&format!("LogLevel = '{level}'")).unwrap();
+        let mut settings = ClientSettings::read(&format!("LogLevel = '{level}'")).unwrap();
         settings.log_folder = Some(folder.path().join("chosen"));
-        let log = Log::new(&settings, folder.path(), "a");
+        let log = ClientLog::new(&settings, folder.path(), "a");
         log.error("one\n2026 error forged\r\u{1b}[2J\u{2028}");
         log.warning("two");
         log.info("three");
@@ -63,12 +63,12 @@ fn each_level_includes_those_before_it() {
 #[test]
 fn the_log_keeps_the_newest_lines_in_two_bounded_files() {
     let folder = tempfile::tempdir().unwrap();
-    let log = Log::new(&Settings::default(), folder.path(), "a");
+    let log = ClientLog::new(&ClientSettings::default(), folder.path(), "a");
     for number in 0..700 {
         log.info(format_args!("{number} {}", "😀".repeat(1100)));
     }
     let sizes = fs::read_dir(folder.path()).unwrap().map(|file| file.unwrap().metadata().unwrap().len());
     let sizes: Vec<_> = sizes.filter(|size| *size > 0).collect();
-    assert!(sizes.len() == 2 && sizes.iter().all(|size| *size <= FILE_SIZE), "{sizes:?}");
+    assert!(sizes.len() == 2 && sizes.iter().all(|size| *size <= MAX_FILE_BYTES), "{sizes:?}");
     assert!(fs::read_to_string(folder.path().join("a.log")).unwrap().contains(" info 699 "));
 }

@@ -1,24 +1,24 @@
 //! The dialogue of offline reset, and each of its refusals.
 
 use super::*;
-use crate::Response;
-use crate::language::Language;
-use crate::offline::{End, Next, Refusal, Refused};
+use crate::ResponseCode;
+use crate::language::UserLanguage;
+use crate::offline::{DialogStep, EndReason, OfflineResetError, RedeemError};
 use std::fs;
 
 const NEW: &str = "correct horse ü";
 
 impl World {
-    fn response_for(&mut self, user: Uuid) -> Response {
+    fn response_for(&mut self, user: Uuid) -> ResponseCode {
         let challenge = self.begin().challenge;
         self.pairing_at_realm(challenge).unwrap().response(challenge, user, NEW).unwrap()
     }
 
-    fn check(&mut self, typed: impl ToString) -> Result<Response, Refused> {
+    fn check(&mut self, typed: impl ToString) -> Result<ResponseCode, OfflineResetError> {
         self.laptop.client().check(&mut self.cache, "alice", &typed.to_string())
     }
 
-    fn finish(&mut self, response: Response, password: &str) -> Result<(), Refused> {
+    fn finish(&mut self, response: ResponseCode, password: &str) -> Result<(), OfflineResetError> {
         self.laptop.client().finish(&mut self.cache, "alice", response, password)
     }
 
@@ -28,9 +28,9 @@ impl World {
 }
 
 #[track_caller]
-fn assert_refused<T: std::fmt::Debug>(result: Result<T, Refused>, words: &str, next: Next) {
+fn assert_refused<T: std::fmt::Debug>(result: Result<T, OfflineResetError>, words: &str, next: DialogStep) {
     let refused = result.unwrap_err();
-    let text = refused.text(&Language::default());
+    let text = refused.text(&UserLanguage::default());
     assert!(text.contains(words), "{text}");
     assert_eq!(refused.next(), next, "{text}");
 }
@@ -45,7 +45,7 @@ fn the_response_and_the_new_password_replace_one_cached_logon_once() {
     );
     assert_eq!(prompt.link, Some(link));
     assert_eq!(
-        prompt.lines(&Language::default())[1..3],
+        prompt.lines(&UserLanguage::default())[1..3],
         ["Computer: LAPTOP7".to_owned(), format!("Challenge: {}", prompt.challenge)]
     );
     assert_eq!(world.begin(), prompt, "the challenge stays while it is open");
@@ -55,9 +55,9 @@ fn the_response_and_the_new_password_replace_one_cached_logon_once() {
     assert_eq!(world.finish(response, NEW), Ok(()));
     assert_eq!((world.password("alice"), world.password("bob")), (NEW, "old"));
 
-    assert_refused(world.finish(response, NEW), "already been used. Start again", Next::Begin);
+    assert_refused(world.finish(response, NEW), "already been used. Start again", DialogStep::Begin);
     assert_ne!(world.begin().challenge, prompt.challenge);
-    assert_refused(world.check(response), "already been used. Get a code", Next::AskResponse);
+    assert_refused(world.check(response), "already been used. Get a code", DialogStep::PromptResponse);
 
     assert!(world.logged().contains("info offline reset for \"alice\": replaced the cached logon"));
     let written = world.logged() + &fs::read_to_string(world.laptop.path("state/challenges.json")).unwrap();
@@ -74,10 +74,10 @@ fn typing_errors_cost_no_try() {
     let letters = response.letters();
     let wrong = format!("{}{}", if letters.starts_with('7') { '8' } else { '7' }, &letters[1..]);
     for _ in 0..3 {
-        assert_refused(world.check(&wrong), "typo", Next::AskResponse);
-        assert_refused(world.check(&letters[1..]), "you typed 11", Next::AskResponse);
-        assert_refused(world.check(challenge), "That is the challenge", Next::AskResponse);
-        assert_refused(world.finish(response, ""), "Type the new password", Next::AskPassword);
+        assert_refused(world.check(&wrong), "typo", DialogStep::PromptResponse);
+        assert_refused(world.check(&letters[1..]), "you typed 11", DialogStep::PromptResponse);
+        assert_refused(world.check(challenge), "That is the challenge", DialogStep::PromptResponse);
+        assert_refused(world.finish(response, ""), "Type the new password", DialogStep::PromptPassword);
     }
     assert_eq!(world.finish(response, NEW), Ok(()));
 }
@@ -89,15 +89,18 @@ fn responses_for_another_person_computer_or_key_are_refused_and_three_begin_a_pa
     let right = world.response_for(ALICE);
     let own = world.published().unwrap().keys[0].computer;
     let of = |computer, key| {
-        Pairing::at_realm(computer, &realm_key(key), &own).unwrap().response(challenge, ALICE, NEW).unwrap()
+        PairingKey::at_realm(computer, &realm_key(key), &own)
+            .unwrap()
+            .response(challenge, ALICE, NEW)
+            .unwrap()
     };
     let for_bob = world.response_for(BOB);
-    assert_refused(world.check(for_bob), "another computer or another user", Next::AskResponse);
-    assert_refused(world.check(of(Uuid::from_u128(9), 1)), "Attempts left: 1.", Next::AskResponse);
-    assert_refused(world.check(of(LAPTOP, 2)), "earlier key. No attempts are left", Next::Stop);
-    assert_refused(world.finish(right, NEW), "expired after three failed attempts", Next::Stop);
+    assert_refused(world.check(for_bob), "another computer or another user", DialogStep::PromptResponse);
+    assert_refused(world.check(of(Uuid::from_u128(9), 1)), "Attempts left: 1.", DialogStep::PromptResponse);
+    assert_refused(world.check(of(LAPTOP, 2)), "earlier key. No attempts are left", DialogStep::Stop);
+    assert_refused(world.finish(right, NEW), "expired after three failed attempts", DialogStep::Stop);
     world.pass(59);
-    assert_refused(world.laptop.client().begin(&mut world.cache, "bob"), "Wait 1 min", Next::Stop);
+    assert_refused(world.laptop.client().begin(&mut world.cache, "bob"), "Wait 1 min", DialogStep::Stop);
     world.pass(1);
     assert_ne!(world.begin().challenge, challenge);
     assert_eq!(world.password("alice"), "old");
@@ -107,8 +110,12 @@ fn responses_for_another_person_computer_or_key_are_refused_and_three_begin_a_pa
 fn another_password_is_refused_and_costs_a_try() {
     let mut world = World::enrolled();
     let response = world.response_for(ALICE);
-    assert_refused(world.finish(response, "other"), "not the password that you set", Next::AskPassword);
-    assert_refused(world.finish(response, "other"), "Attempts left: 1.", Next::AskPassword);
+    assert_refused(
+        world.finish(response, "other"),
+        "not the password that you set",
+        DialogStep::PromptPassword,
+    );
+    assert_refused(world.finish(response, "other"), "Attempts left: 1.", DialogStep::PromptPassword);
     assert_eq!(world.password("alice"), "old");
     assert_eq!(world.finish(response, NEW), Ok(()));
 }
@@ -121,35 +128,43 @@ fn a_challenge_ends_with_time_a_restart_a_clock_set_back_and_a_new_key() {
         assert_eq!(world.check(response), Ok(response));
         event(&mut world);
         let refused = world.finish(response, NEW);
-        assert_eq!(refused, Err(Refused::Response(Refusal::Ended { why, tries_left: 0 })));
-        assert_refused(refused, words, Next::Begin);
+        assert_eq!(refused, Err(OfflineResetError::Response(RedeemError::Ended { why, tries_left: 0 })));
+        assert_refused(refused, words, DialogStep::Begin);
         assert_eq!(world.password("alice"), "old");
     };
-    ended_by(|world| world.pass(30 * 60), End::Expired, "has expired");
-    ended_by(|world| world.laptop.hardware.now.boot = Uuid::from_u128(2), End::Restarted, "was restarted");
-    ended_by(|world| world.laptop.hardware.now.calendar -= 3600, End::ClockSetBack, "clock was set back");
+    ended_by(|world| world.pass(30 * 60), EndReason::Expired, "has expired");
+    ended_by(
+        |world| world.laptop.hardware.now.boot = Uuid::from_u128(2),
+        EndReason::Restarted,
+        "was restarted",
+    );
+    ended_by(
+        |world| world.laptop.hardware.now.calendar -= 3600,
+        EndReason::ClockSetBack,
+        "clock was set back",
+    );
     let rotate = |world: &mut World| {
         world.offer("r", 2);
         world.sync().unwrap();
     };
-    ended_by(rotate, End::NewKey, "renewed its key");
+    ended_by(rotate, EndReason::NewKey, "renewed its key");
 }
 
 #[test]
 fn no_challenge_is_shown_without_the_setting_the_enrolment_or_a_cached_logon() {
     let mut world = World::new();
     let begin = |world: &mut World, user| world.laptop.client().begin(&mut world.cache, user);
-    assert_refused(begin(&mut world, "alice"), "not set up for offline reset", Next::Stop);
+    assert_refused(begin(&mut world, "alice"), "not set up for offline reset", DialogStep::Stop);
     world.sync().unwrap();
-    assert_refused(begin(&mut world, "Pa55word"), "has never logged on", Next::Stop);
+    assert_refused(begin(&mut world, "Pa55word"), "has never logged on", DialogStep::Stop);
     assert!(!world.logged().contains("Pa55word"));
     let response = world.response_for(ALICE);
     world.laptop.settings.offline_reset = false;
-    assert_refused(begin(&mut world, "alice"), "turned off", Next::Stop);
-    assert_eq!(world.finish(response, NEW), Err(Refused::TurnedOff));
+    assert_refused(begin(&mut world, "alice"), "turned off", DialogStep::Stop);
+    assert_eq!(world.finish(response, NEW), Err(OfflineResetError::Disabled));
     world.laptop.settings.offline_reset = true;
     world.cache.logons.remove("alice");
-    assert_eq!(world.finish(response, NEW), Err(Refused::NeverLoggedOn));
+    assert_eq!(world.finish(response, NEW), Err(OfflineResetError::NeverLoggedOn));
 }
 
 #[test]
@@ -159,7 +174,7 @@ fn a_disk_that_cannot_count_tries_does_not_tell_right_from_wrong() {
     let wrong = world.response_for(BOB);
     fs::create_dir(world.laptop.path("state/challenges.new")).unwrap();
     assert_eq!(world.check(right), world.check(wrong));
-    assert_refused(world.finish(right, NEW), "the reason is in the client's log", Next::Stop);
+    assert_refused(world.finish(right, NEW), "the reason is in the client's log", DialogStep::Stop);
     assert_eq!(world.password("alice"), "old");
     assert!(world.logged().contains("challenges.json"));
 }
@@ -169,10 +184,10 @@ fn a_response_is_used_up_even_if_the_cache_cannot_be_written() {
     let mut world = World::enrolled();
     let response = world.response_for(ALICE);
     world.cache.is_read_only = true;
-    assert_refused(world.finish(response, NEW), "could not store the new password", Next::Stop);
+    assert_refused(world.finish(response, NEW), "could not store the new password", DialogStep::Stop);
     assert!(world.logged().contains("the cache is read-only"));
     world.cache.is_read_only = false;
-    assert_refused(world.finish(response, NEW), "already been used", Next::Begin);
+    assert_refused(world.finish(response, NEW), "already been used", DialogStep::Begin);
 }
 
 #[test]
@@ -180,7 +195,7 @@ fn a_damaged_memory_of_challenges_accepts_no_earlier_response() {
     let mut world = World::enrolled();
     let response = world.response_for(ALICE);
     fs::write(world.laptop.path("state/challenges.json"), "").unwrap();
-    assert_eq!(world.finish(response, NEW).unwrap_err().next(), Next::Begin);
+    assert_eq!(world.finish(response, NEW).unwrap_err().next(), DialogStep::Begin);
     assert!(world.realm_can_answer());
 }
 
@@ -192,7 +207,7 @@ fn of_several_dialogues_at_once_only_one_redeems_a_response() {
     let redeem = || {
         let machine = &Hardware { now: *now, draws: Cell::default() };
         let mut cache = Cache { logons: [("alice", (ALICE, String::new()))].into(), is_read_only: false };
-        Client { settings, store, machine, log }.finish(&mut cache, "alice", response, NEW).is_ok()
+        ClientContext { settings, store, machine, log }.finish(&mut cache, "alice", response, NEW).is_ok()
     };
     let redeemed =
         std::thread::scope(|scope| [(); 4].map(|()| scope.spawn(redeem)).map(|one| one.join().unwrap()));

@@ -22,7 +22,7 @@ fn read(release: &str, name: &str) -> String {
 
 /// The link of the QR code, and the realm's response to it.
 fn dialogue(world: &mut World) -> String {
-    let Prompt { challenge, link, .. } = world.begin();
+    let ChallengePrompt { challenge, link, .. } = world.begin();
     let response = world.pairing_at_realm(challenge).unwrap().response(challenge, ALICE, NEW).unwrap();
     format!("{}\n{response}\n", link.unwrap())
 }

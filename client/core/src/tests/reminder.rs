@@ -1,8 +1,8 @@
 //! Whether a user must register, and when the reminder is due.
 
 use super::{ACCOUNT, DOMAIN, Memory};
-use crate::reminder::{Registration, registration};
-use crate::settings::Settings;
+use crate::reminder::{RegistrationStatus, registration};
+use crate::settings::ClientSettings;
 use serde_json::{Value, json};
 use std::time::Duration;
 
@@ -52,21 +52,21 @@ fn served() -> Memory {
     directory
 }
 
-fn of_alice(directory: &mut Memory) -> Registration {
+fn of_alice(directory: &mut Memory) -> RegistrationStatus {
     registration(directory, "alice", None).unwrap()
 }
 
 #[test]
 fn the_digest_beside_the_profile_decides() {
     let mut directory = served();
-    assert_eq!(of_alice(&mut directory), Registration::MustRegister);
+    assert_eq!(of_alice(&mut directory), RegistrationStatus::MustRegister);
     directory.set(ALICE, "info", &["pq2:0123456789abcdef:AP8="]);
-    assert_eq!(of_alice(&mut directory), Registration::UpToDate, "by the former attribute");
+    assert_eq!(of_alice(&mut directory), RegistrationStatus::UpToDate, "by the former attribute");
     directory.set(ALICE, "comment", &["pq2:0000000000000000:AP8="]);
-    assert_eq!(of_alice(&mut directory), Registration::MustUpdate);
+    assert_eq!(of_alice(&mut directory), RegistrationStatus::MustUpdate);
     for unknown in ["pq1:AP8=", "a note"] {
         directory.set(ALICE, "comment", &[unknown]);
-        assert!(matches!(of_alice(&mut directory), Registration::NotKnown(_)), "{unknown}");
+        assert!(matches!(of_alice(&mut directory), RegistrationStatus::Unknown(_)), "{unknown}");
     }
 }
 
@@ -74,10 +74,13 @@ fn the_digest_beside_the_profile_decides() {
 fn a_user_is_found_by_each_form_of_the_name_and_by_no_pattern() {
     let mut directory = served();
     for name in ["ALICE", r"CORP\alice", "alice@corp.example", "a.doe@example.com"] {
-        assert_eq!(registration(&mut directory, name, None), Ok(Registration::MustRegister), "{name}");
+        assert_eq!(registration(&mut directory, name, None), Ok(RegistrationStatus::MustRegister), "{name}");
     }
     for name in ["", "*", "alice@other.example", "x)(sAMAccountName=alice", "@", "\\"] {
-        assert!(matches!(registration(&mut directory, name, None), Ok(Registration::NotKnown(_))), "{name}");
+        assert!(
+            matches!(registration(&mut directory, name, None), Ok(RegistrationStatus::Unknown(_))),
+            "{name}"
+        );
     }
 }
 
@@ -85,7 +88,7 @@ fn a_user_is_found_by_each_form_of_the_name_and_by_no_pattern() {
 fn groups_and_ous_allow_and_deny_as_at_the_realm() {
     let is_served = |directory: &mut Memory, scope| {
         mirror(directory, SYSTEM, "r", &scope);
-        of_alice(directory) != Registration::NotServed
+        of_alice(directory) != RegistrationStatus::NotServed
     };
     let other = "CN=Other,DC=corp,DC=example";
     let mut directory = domain();
@@ -120,18 +123,18 @@ fn a_mirror_below_an_account_or_of_another_realm_is_ignored() {
     directory.set(&deeper, "objectClass", &["serviceConnectionPoint"]);
     mirror(&mut directory, ACCOUNT, "r", &everybody);
     mirror(&mut directory, &deeper, "r", &everybody);
-    assert!(matches!(of_alice(&mut directory), Registration::NotKnown(_)), "the account is hidden");
+    assert!(matches!(of_alice(&mut directory), RegistrationStatus::Unknown(_)), "the account is hidden");
     directory.set(ACCOUNT, "objectClass", &["user", "computer"]);
-    assert!(matches!(of_alice(&mut directory), Registration::NotKnown(_)));
+    assert!(matches!(of_alice(&mut directory), RegistrationStatus::Unknown(_)));
     mirror(&mut directory, DOMAIN, "s", &everybody);
     mirror(&mut directory, SYSTEM, "r", &json!({}));
-    assert_eq!(registration(&mut directory, "alice", Some("R")), Ok(Registration::NotServed));
-    assert_eq!(registration(&mut directory, "alice", Some("s")), Ok(Registration::MustRegister));
+    assert_eq!(registration(&mut directory, "alice", Some("R")), Ok(RegistrationStatus::NotServed));
+    assert_eq!(registration(&mut directory, "alice", Some("s")), Ok(RegistrationStatus::MustRegister));
 }
 
 #[test]
 fn the_settings_give_the_interval_of_reminders() {
-    let interval = |settings| Settings::read(settings).unwrap().reminders;
+    let interval = |settings| ClientSettings::read(settings).unwrap().reminders;
     assert_eq!(interval(""), Some(Duration::from_mins(5)));
     assert_eq!(interval("ToastRecurrenceMinutes = 60"), Some(Duration::from_hours(1)));
     assert_eq!(interval("ToastEnabled = false\nToastRecurrenceMinutes = 60"), None);

@@ -1,10 +1,10 @@
 //! Settings, languages and the choice of a site.
 
-use crate::choice::instant;
-use crate::language::Language;
-use crate::proxy::{ProxyError, Route};
-use crate::settings::{Level, NAMES, Settings, Value, Values};
-use crate::target::Target;
+use crate::language::UserLanguage;
+use crate::proxy::{ProxyError, ProxyRoute};
+use crate::settings::{ClientLogLevel, ClientSettings, PolicyValue, PolicyValues, SETTING_NAMES};
+use crate::site_selection::instant;
+use crate::target_url::TargetUrl;
 use crate::texts::Text;
 use proptest::prelude::*;
 use std::time::Duration;
@@ -16,39 +16,40 @@ fn each_value_is_read_from_a_file_that_powershell_wrote() {
                 OfflineResetButton = true\r\nSharedSecretReaders = ['CORP\\svc']\r\nLogLevel = 'all'\r\n\
                 LogFolder = 'C:\\Logs'\r\nOfflineResetTexts = { de = 'Zurücksetzen' }\r\n";
     let bytes: Vec<u8> = format!("\u{FEFF}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    let read = Settings::read_bytes(&bytes).unwrap();
-    assert_eq!(read.offline_text(&Language::of("de")), "Zurücksetzen");
-    let expected = Settings {
+    let read = ClientSettings::read_bytes(&bytes).unwrap();
+    assert_eq!(read.offline_text(&UserLanguage::of("de")), "Zurücksetzen");
+    let expected = ClientSettings {
         credential_provider: Some(super::LAPTOP),
         separate_tile: true,
         refresh: Duration::from_hours(1),
         desktop_shortcut: true,
         start_menu_shortcut: true,
         offline_reset: true,
-        log_level: Level::All,
+        log_level: ClientLogLevel::All,
         log_folder: Some(r"C:\Logs".into()),
         offline_texts: read.offline_texts.clone(),
-        ..Settings::default()
+        ..ClientSettings::default()
     };
     assert_eq!(read, expected);
 }
 
 #[test]
 fn a_wrong_value_is_named_and_leaves_the_others_in_force() {
-    for name in NAMES.into_iter().filter(|name| *name != "SharedSecretReaders") {
-        let mut values = Values::from([("EnableProxy".to_owned(), Value::Number(1))]);
-        values.insert(name.to_owned(), Value::Other);
-        let (settings, errors) = Settings::of(&values);
+    for name in SETTING_NAMES.into_iter().filter(|name| *name != "SharedSecretReaders") {
+        let mut values = PolicyValues::from([("EnableProxy".to_owned(), PolicyValue::Number(1))]);
+        values.insert(name.to_owned(), PolicyValue::Other);
+        let (settings, errors) = ClientSettings::of(&values);
         assert!(matches!(&errors[..], [error] if error.to_string().starts_with(name)), "{name}: {errors:?}");
         assert_eq!(settings.proxy.is_some(), name != "EnableProxy");
     }
-    let error = Settings::read("LogLevel = 'loud'").unwrap_err();
+    let error = ClientSettings::read("LogLevel = 'loud'").unwrap_err();
     assert_eq!(error.to_string(), "LogLevel: use None, Error, Warning, Info or All");
 }
 
 #[test]
 fn a_text_is_chosen_by_region_then_by_language_then_from_our_own() {
-    let settings = Settings::read("LinkTexts = { de = 'de', de-CH = 'ch', en-GB = 'gb', ar = ' ' }").unwrap();
+    let settings =
+        ClientSettings::read("LinkTexts = { de = 'de', de-CH = 'ch', en-GB = 'gb', ar = ' ' }").unwrap();
     for (language, text) in [
         ("de_CH.UTF-8@euro", "ch"),
         ("de-AT", "de"),
@@ -57,21 +58,21 @@ fn a_text_is_chosen_by_region_then_by_language_then_from_our_own() {
         ("ar-EG", "نسيت كلمة المرور"),
         ("fi", "Forgot My Password"),
     ] {
-        assert_eq!(settings.link_text(&Language::of(language)), text, "{language}");
+        assert_eq!(settings.link_text(&UserLanguage::of(language)), text, "{language}");
     }
 }
 
 #[test]
 fn each_text_has_its_value_in_every_language() {
-    let places = |text: &Text, language| text.of(&Language::of(language)).matches('{').count();
+    let places = |text: &Text, language| text.of(&UserLanguage::of(language)).matches('{').count();
     for text in Text::ALL {
-        assert!(!text.of(&Language::default()).is_empty(), "{text:?}");
+        assert!(!text.of(&UserLanguage::default()).is_empty(), "{text:?}");
         assert_eq!([places(text, "de"), places(text, "ar")], [places(text, "en"); 2], "{text:?}");
     }
     let cancel =
-        ["zh_HK.UTF-8", "pt-AO", "fr_CA", "fi-FI", "C"].map(|name| Text::Cancel.of(&Language::of(name)));
+        ["zh_HK.UTF-8", "pt-AO", "fr_CA", "fi-FI", "C"].map(|name| Text::Cancel.of(&UserLanguage::of(name)));
     assert_eq!(cancel, ["取消", "Cancelar", "Annuler", "Cancel", "Cancel"]);
-    let arabic = Text::Challenge.with(&Language::of("ar"), "12345-6789A");
+    let arabic = Text::Challenge.with(&UserLanguage::of("ar"), "12345-6789A");
     assert!(arabic.ends_with("\u{200E}12345-6789A\u{200E}"));
 }
 
@@ -87,7 +88,7 @@ fn time_stamps_are_read_in_their_forms() {
 
 #[test]
 fn the_sites_lie_below_the_path_prefix_of_a_url() {
-    let sites = |url| Target::parse(url).unwrap().sites();
+    let sites = |url| TargetUrl::parse(url).unwrap().sites();
     assert_eq!(sites("https://pw.example/it/pwreset/PMUser/?x=/logon/"), "https://pw.example/it/pwreset");
     assert_eq!(sites("https://pw.example:8443/logon/"), "https://pw.example:8443");
     assert_eq!(sites("https://pw.example/help/page"), "https://pw.example");
@@ -95,7 +96,7 @@ fn the_sites_lie_below_the_path_prefix_of_a_url() {
 
 #[test]
 fn an_origin_is_scheme_host_and_port() {
-    let target = |url| Target::parse(url).unwrap();
+    let target = |url| TargetUrl::parse(url).unwrap();
     let site = target("https://PW.example:443/PMUser/");
     assert_eq!(site.origin(), "https://pw.example");
     assert_eq!(target("http://[::1]:443/x").origin(), "http://[::1]:443");
@@ -108,22 +109,26 @@ fn an_origin_is_scheme_host_and_port() {
 #[test]
 fn a_host_goes_around_the_proxy_or_through_it() {
     let proxy = |more| {
-        Settings::read(&format!("EnableProxy = true\nProxyBypass = '*.corp'\n{more}")).unwrap().proxy.unwrap()
+        ClientSettings::read(&format!("EnableProxy = true\nProxyBypass = '*.corp'\n{more}"))
+            .unwrap()
+            .proxy
+            .unwrap()
     };
-    let [inside, outside] = ["https://a.CORP/", "https://a.example/"].map(|url| Target::parse(url).unwrap());
-    assert_eq!(proxy("").route(&inside), Ok(Route::Bypassed));
-    assert_eq!(proxy("").route(&outside), Err(ProxyError::Unnamed));
-    assert_eq!(proxy("ProxyScriptUrl = 's'").route(&outside), Ok(Route::Script("s")));
+    let [inside, outside] =
+        ["https://a.CORP/", "https://a.example/"].map(|url| TargetUrl::parse(url).unwrap());
+    assert_eq!(proxy("").route(&inside), Ok(ProxyRoute::Bypassed));
+    assert_eq!(proxy("").route(&outside), Err(ProxyError::Unspecified));
+    assert_eq!(proxy("ProxyScriptUrl = 's'").route(&outside), Ok(ProxyRoute::Script("s")));
     assert_eq!(
         proxy("ProxyServer = 'p:1'\nProxyScriptUrl = 's'").route(&outside),
-        Ok(Route::Server("p".to_owned(), 1))
+        Ok(ProxyRoute::Server("p".to_owned(), 1))
     );
 }
 
 proptest! {
     #[test]
     fn any_file_and_language_is_read_without_a_panic(bytes in any::<Vec<u8>>(), text in any::<String>()) {
-        Settings::read_bytes(&bytes).ok();
-        prop_assert!(!Settings::read(&text).unwrap_or_default().link_text(&Language::of(&text)).is_empty());
+        ClientSettings::read_bytes(&bytes).ok();
+        prop_assert!(!ClientSettings::read(&text).unwrap_or_default().link_text(&UserLanguage::of(&text)).is_empty());
     }
 }

@@ -2,8 +2,8 @@
 
 use super::directory::Failure;
 use super::*;
-use crate::offline::Refused;
-use crate::store::StoreError;
+use crate::offline::OfflineResetError;
+use crate::store::ClientStoreError;
 use proptest::prelude::*;
 use std::fs;
 
@@ -28,9 +28,9 @@ fn a_computer_enrols_once_and_then_writes_once_a_day() {
     assert_eq!((status.computer.as_str(), status.guid), ("LAPTOP7", LAPTOP));
     assert_eq!(world.directory.texts(ENROLMENT, "serviceClassName"), ["passquorum offline reset"]);
     world.pass(DAY - 1);
-    assert_eq!((world.sync().unwrap(), world.directory.writes), (Outcome::Unchanged, 1));
+    assert_eq!((world.sync().unwrap(), world.directory.writes), (SyncOutcome::Unchanged, 1));
     world.pass(1);
-    assert_eq!((world.sync().unwrap(), world.directory.writes), (Outcome::Unchanged, 2));
+    assert_eq!((world.sync().unwrap(), world.directory.writes), (SyncOutcome::Unchanged, 2));
     assert_eq!(world.published().unwrap().seen, world.laptop.hardware.now.calendar);
     world.laptop.client().sync(&mut world.directory, "LAPTOP7$", "test 1.1").unwrap();
     assert_eq!(world.published().unwrap().client, "test 1.1");
@@ -62,13 +62,15 @@ fn the_urls_are_remembered_while_no_controller_answers() {
 fn keys_are_renewed_after_90_days_and_when_the_realm_offers_another() {
     let mut world = World::enrolled();
     let first = world.published().unwrap().keys[0].computer;
-    for (seconds, key, outcome) in
-        [(90 * DAY - 1, 1, Outcome::Unchanged), (1, 1, Outcome::Renewed), (1, 2, Outcome::Renewed)]
-    {
+    for (seconds, key, outcome) in [
+        (90 * DAY - 1, 1, SyncOutcome::Unchanged),
+        (1, 1, SyncOutcome::Renewed),
+        (1, 2, SyncOutcome::Renewed),
+    ] {
         world.pass(seconds);
         world.offer("r", key);
         assert_eq!(world.sync().unwrap(), outcome);
-        assert_eq!(world.published().unwrap().keys[0].computer == first, outcome == Outcome::Unchanged);
+        assert_eq!(world.published().unwrap().keys[0].computer == first, outcome == SyncOutcome::Unchanged);
         world.assert_settled_on(key);
     }
 }
@@ -109,7 +111,7 @@ fn a_key_that_cannot_be_stored_is_neither_published_nor_used() {
 
     world.directory.on_write = None;
     fs::remove_dir(&draft).unwrap();
-    assert_eq!(world.sync().unwrap(), Outcome::Renewed);
+    assert_eq!(world.sync().unwrap(), SyncOutcome::Renewed);
     world.assert_settled_on(2);
 }
 
@@ -118,8 +120,8 @@ fn a_computer_shows_no_challenge_before_its_key_is_published() {
     let mut world = World::new();
     world.directory.fails = Some((0, Failure::NotDone));
     assert!(world.sync().unwrap_err().to_string().contains("the right to create objects below its account"));
-    assert_eq!(world.laptop.client().begin(&mut world.cache, "alice"), Err(Refused::NotEnrolled));
-    assert_eq!(world.sync().unwrap(), Outcome::Enrolled);
+    assert_eq!(world.laptop.client().begin(&mut world.cache, "alice"), Err(OfflineResetError::NotEnrolled));
+    assert_eq!(world.sync().unwrap(), SyncOutcome::Enrolled);
 }
 
 #[test]
@@ -135,15 +137,17 @@ fn a_deleted_or_altered_enrolment_is_repaired_even_without_an_offer() {
     let mut world = World::enrolled();
     let right = world.published().unwrap();
     world.directory.remove(ENROLMENT);
-    assert_eq!(world.sync().unwrap(), Outcome::Repaired);
+    assert_eq!(world.sync().unwrap(), SyncOutcome::Repaired);
     let mut altered = right.clone();
-    altered.keys.push(passquorum_offline::record::Keys { computer: realm_key(9).public(), ..right.keys[0] });
+    altered
+        .keys
+        .push(passquorum_offline::record::EnrolledKeys { computer: realm_key(9).public(), ..right.keys[0] });
     world.directory.set(ENROLMENT, "keywords", &altered.keywords());
-    assert_eq!(world.sync().unwrap(), Outcome::Repaired);
+    assert_eq!(world.sync().unwrap(), SyncOutcome::Repaired);
     assert_eq!(world.published().as_ref(), Some(&right));
     world.directory.remove(ENROLMENT);
     world.directory.remove(&format!("CN=r,{POINTS}"));
-    assert_eq!(world.sync().unwrap(), Outcome::NotOffered);
+    assert_eq!(world.sync().unwrap(), SyncOutcome::NotOffered);
     assert_eq!(world.published(), Some(right));
 }
 
@@ -152,14 +156,14 @@ fn a_computer_leaves_its_realm_only_for_the_one_that_its_settings_name() {
     let mut world = World::enrolled();
     world.pass(60);
     world.offer("s", 2);
-    assert_eq!(world.sync().unwrap(), Outcome::Unchanged);
+    assert_eq!(world.sync().unwrap(), SyncOutcome::Unchanged);
     world.point(&format!("CN=r,{POINTS}"), "r", None);
-    assert_eq!((world.sync().unwrap(), world.realm().as_str()), (Outcome::NotOffered, "r"));
+    assert_eq!((world.sync().unwrap(), world.realm().as_str()), (SyncOutcome::NotOffered, "r"));
     world.pass(DAY + 1);
     world.offer("s", 2);
-    assert_eq!((world.sync().unwrap(), world.realm().as_str()), (Outcome::NotOffered, "r"));
+    assert_eq!((world.sync().unwrap(), world.realm().as_str()), (SyncOutcome::NotOffered, "r"));
     world.laptop.settings.affinity = Some("S".to_owned());
-    assert_eq!((world.sync().unwrap(), world.realm().as_str()), (Outcome::Renewed, "s"));
+    assert_eq!((world.sync().unwrap(), world.realm().as_str()), (SyncOutcome::Renewed, "s"));
 }
 
 #[test]
@@ -167,16 +171,16 @@ fn a_key_is_taken_only_from_a_point_directly_in_the_container() {
     let mut world = World::new();
     world.directory.remove(&format!("CN=r,{POINTS}"));
     for dn in [format!("CN=r,{ACCOUNT}"), format!("CN=r,CN=deeper,{POINTS}")] {
-        world.point(&dn, "r", Some(Offer { key: realm_key(9).public(), origin: None }));
+        world.point(&dn, "r", Some(OfflineOffer { key: realm_key(9).public(), origin: None }));
     }
-    assert_eq!((world.sync().unwrap(), world.directory.writes), (Outcome::NotOffered, 0));
+    assert_eq!((world.sync().unwrap(), world.directory.writes), (SyncOutcome::NotOffered, 0));
     assert!(world.laptop.store.remembered().unwrap().point_urls.is_empty());
 }
 
 #[test]
 fn a_key_that_everybody_could_agree_on_is_refused() {
     let mut world = World::enrolled();
-    let offer = Offer { key: "A".repeat(43).parse().unwrap(), origin: None };
+    let offer = OfflineOffer { key: "A".repeat(43).parse().unwrap(), origin: None };
     world.point(&format!("CN=r,{POINTS}"), "r", Some(offer));
     assert!(matches!(world.sync(), Err(SyncError::WeakKey(_))));
     world.assert_settled_on(1);
@@ -191,7 +195,7 @@ fn a_computer_that_joined_again_makes_new_keys_and_a_renamed_one_keeps_them() {
     world.laptop.client().sync(&mut world.directory, "new", "test 1.0").unwrap();
     assert_eq!((world.begin().computer.as_str(), &world.published().unwrap().keys), ("NEW", &first));
     world.join(Uuid::from_u128(77));
-    assert_eq!(world.sync().unwrap(), Outcome::Enrolled);
+    assert_eq!(world.sync().unwrap(), SyncOutcome::Enrolled);
     assert_ne!(world.published().unwrap().keys, first);
     world.assert_settled_on(1);
 }
@@ -200,10 +204,10 @@ fn a_computer_that_joined_again_makes_new_keys_and_a_renamed_one_keeps_them() {
 fn a_computer_enrols_only_while_offline_reset_is_turned_on() {
     let mut world = World::new();
     for (is_on, outcome, writes) in [
-        (false, Outcome::TurnedOff, 0),
-        (true, Outcome::Enrolled, 1),
-        (false, Outcome::TurnedOff, 2),
-        (false, Outcome::TurnedOff, 2),
+        (false, SyncOutcome::Disabled, 0),
+        (true, SyncOutcome::Enrolled, 1),
+        (false, SyncOutcome::Disabled, 2),
+        (false, SyncOutcome::Disabled, 2),
     ] {
         world.laptop.settings.offline_reset = is_on;
         assert_eq!((world.sync().unwrap(), world.directory.writes), (outcome, writes));
@@ -217,19 +221,26 @@ fn damaged_keys_are_replaced_but_those_of_a_newer_client_are_kept() {
     let mut world = World::enrolled();
     let keys = world.laptop.path("state/keys.json");
     fs::write(&keys, "\0\0\0").unwrap();
-    assert!(matches!(world.laptop.client().begin(&mut world.cache, "alice"), Err(Refused::Broken(_))));
-    assert_eq!(world.sync().unwrap(), Outcome::Enrolled);
+    assert!(matches!(
+        world.laptop.client().begin(&mut world.cache, "alice"),
+        Err(OfflineResetError::Internal(_))
+    ));
+    assert_eq!(world.sync().unwrap(), SyncOutcome::Enrolled);
     world.assert_settled_on(1);
     fs::write(&keys, r#"{"format":2,"content":[]}"#).unwrap();
-    assert!(matches!(world.sync(), Err(SyncError::Store(StoreError::Newer(_, 2)))));
+    assert!(matches!(world.sync(), Err(SyncError::Store(ClientStoreError::FormatTooNew(_, 2)))));
 }
 
 #[test]
 fn the_link_follows_the_realm_and_falls_back_to_the_point() {
     let mut world = World::enrolled();
     assert_eq!(world.begin().address.unwrap(), "https://pw.example/self-service/offline");
-    world.point(&format!("CN=r,{POINTS}"), "r", Some(Offer { key: realm_key(1).public(), origin: None }));
-    assert_eq!(world.sync().unwrap(), Outcome::Unchanged);
+    world.point(
+        &format!("CN=r,{POINTS}"),
+        "r",
+        Some(OfflineOffer { key: realm_key(1).public(), origin: None }),
+    );
+    assert_eq!(world.sync().unwrap(), SyncOutcome::Unchanged);
     assert_eq!(world.begin().address.unwrap(), "https://r.corp.example:8443/self-service/offline");
 }
 
@@ -257,10 +268,10 @@ proptest! {
 #[test]
 fn an_address_without_tls_does_not_get_into_the_qr_code() {
     let mut world = World::new();
-    let offer = Offer { key: realm_key(1).public(), origin: Some("http://plain.example".to_owned()) };
+    let offer = OfflineOffer { key: realm_key(1).public(), origin: Some("http://plain.example".to_owned()) };
     world.point(&format!("CN=r,{POINTS}"), "r", Some(offer));
-    assert_eq!(world.sync().unwrap(), Outcome::Enrolled);
-    let own = crate::sync::OwnKeys::load(&world.laptop.store.lock().unwrap()).unwrap();
+    assert_eq!(world.sync().unwrap(), SyncOutcome::Enrolled);
+    let own = crate::sync::EnrolmentKeys::load(&world.laptop.store.lock().unwrap()).unwrap();
     let origin = own.current.as_ref().unwrap().origin.as_deref().unwrap();
     assert!(origin.starts_with("https://"), "the point's own URL takes its place, not {origin}");
 }

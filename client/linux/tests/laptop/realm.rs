@@ -4,8 +4,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use passquorum_client::Uuid;
 use passquorum_offline::keys::SecretKey;
-use passquorum_offline::pairing::Pairing;
-use passquorum_offline::record::{self, Enrolment, Offer};
+use passquorum_offline::pairing::PairingKey;
+use passquorum_offline::record::{self, ComputerEnrolment, OfflineOffer};
 use passquorum_tests::rig::laptop::Laptop;
 use passquorum_tests::rig::samba::{BASE, Samba};
 use time::OffsetDateTime;
@@ -17,7 +17,7 @@ pub(crate) const NAME: &str = "the-realm";
 /// What the realm knows while it has one key.
 pub(crate) struct Realm {
     key: SecretKey,
-    pub(crate) enrolment: Enrolment,
+    pub(crate) enrolment: ComputerEnrolment,
     computer: Uuid,
     pub(crate) alice: Uuid,
     pub(crate) bob: Uuid,
@@ -31,7 +31,7 @@ async fn guid(samba: &Samba, account: &str) -> Uuid {
 impl Realm {
     /// Writes the point. `change` is the LDIF before its keywords.
     pub(crate) async fn offer(samba: &Samba, key: &SecretKey, change: &str) {
-        let mut keywords = Offer { key: key.public(), origin: Some(ORIGIN.to_owned()) }.keywords();
+        let mut keywords = OfflineOffer { key: key.public(), origin: Some(ORIGIN.to_owned()) }.keywords();
         keywords.extend([
             format!("CONFIGURATION.SERVER_URLS={ORIGIN}/logon/"),
             format!("CONFIGURATION.TIME_STAMP={}", OffsetDateTime::now_utc().format(&Rfc3339).unwrap()),
@@ -43,9 +43,13 @@ impl Realm {
     }
 
     pub(crate) async fn read(samba: &Samba, key: SecretKey) -> Self {
-        let point = format!("CN={},{}", record::NAME, Laptop::DN);
-        assert_eq!(samba.object_attribute(&point, "serviceClassName").await.unwrap(), [record::CLASS]);
-        let enrolment = Enrolment::read(&samba.object_attribute(&point, "keywords").await.unwrap()).unwrap();
+        let point = format!("CN={},{}", record::POINT_NAME, Laptop::DN);
+        assert_eq!(
+            samba.object_attribute(&point, "serviceClassName").await.unwrap(),
+            [record::SERVICE_CLASS]
+        );
+        let enrolment =
+            ComputerEnrolment::read(&samba.object_attribute(&point, "keywords").await.unwrap()).unwrap();
         assert_eq!(enrolment.keys.iter().map(|keys| keys.realm).collect::<Vec<_>>(), [key.public()]);
         let computer = guid(samba, &format!("{}$", Laptop::NAME)).await;
         Self { key, enrolment, computer, alice: guid(samba, "alice").await, bob: guid(samba, "bob").await }
@@ -63,7 +67,7 @@ impl Realm {
     }
 
     pub(crate) fn response_for(&self, computer: Uuid, challenge: &str, user: Uuid, password: &str) -> String {
-        let pairing = Pairing::at_realm(computer, &self.key, &self.enrolment.keys[0].computer).unwrap();
+        let pairing = PairingKey::at_realm(computer, &self.key, &self.enrolment.keys[0].computer).unwrap();
         pairing.response(challenge.parse().unwrap(), user, password).unwrap().to_string()
     }
 }

@@ -4,7 +4,7 @@
 
 mod embedding;
 
-use crate::window::{self, End};
+use crate::window::{self, WindowOutcome};
 use std::cell::Cell;
 use std::ffi::c_void;
 use std::ptr::null_mut;
@@ -27,15 +27,15 @@ const NEW_WINDOW_3: i32 = 273;
 const DOWNLOAD_CONTROL: i32 = -5512;
 
 /// `DLCTL_*`: pictures; no scripts, Java, ActiveX to run or to fetch, frames or behaviours; no dialogs.
-const DOWNLOADS: i32 = 0x10 | 0x80 | 0x100 | 0x200 | 0x400 | 0x1000 | 0x8000 | 0x4000_0000;
+const DOWNLOAD_FLAGS: i32 = 0x10 | 0x80 | 0x100 | 0x200 | 0x400 | 0x1000 | 0x8000 | 0x4000_0000;
 /// `DOCHOSTUIFLAG_*`: no help, no border, themed controls, no untrusted protocols, and an event before each redirect.
-const APPEARANCE: u32 = 0x2 | 0x4 | 0x4_0000 | 0x100_0000 | 0x400_0000;
+const HOST_UI_FLAGS: u32 = 0x2 | 0x4 | 0x4_0000 | 0x100_0000 | 0x400_0000;
 
-const TO_FLAG: VARENUM = VARENUM(VT_BYREF.0 | VT_BOOL.0);
-const TO_VARIANT: VARENUM = VARENUM(VT_BYREF.0 | VT_VARIANT.0);
+const BOOL_BY_REF: VARENUM = VARENUM(VT_BYREF.0 | VT_BOOL.0);
+const VARIANT_BY_REF: VARENUM = VARENUM(VT_BYREF.0 | VT_VARIANT.0);
 
 /// An argument that is never read.
-type Unread = *const c_void;
+type UnusedPtr = *const c_void;
 
 /// The start of `DOCHOSTUIINFO`.
 #[repr(C)]
@@ -48,21 +48,28 @@ struct HostInfo {
 
 #[interface("bd3f23c0-d43e-11cf-893b-00aa00bdce1a")]
 unsafe trait IDocHostUIHandler: IUnknown {
-    fn ShowContextMenu(&self, id: u32, at: Unread, target: Unread, element: Unread) -> HRESULT;
+    fn ShowContextMenu(&self, id: u32, at: UnusedPtr, target: UnusedPtr, element: UnusedPtr) -> HRESULT;
     fn GetHostInfo(&self, info: *mut HostInfo) -> HRESULT;
-    fn ShowUI(&self, id: u32, object: Unread, target: Unread, frame: Unread, document: Unread) -> HRESULT;
+    fn ShowUI(
+        &self,
+        id: u32,
+        object: UnusedPtr,
+        target: UnusedPtr,
+        frame: UnusedPtr,
+        document: UnusedPtr,
+    ) -> HRESULT;
     fn HideUI(&self) -> HRESULT;
     fn UpdateUI(&self) -> HRESULT;
     fn EnableModeless(&self, enable: BOOL) -> HRESULT;
     fn OnDocWindowActivate(&self, active: BOOL) -> HRESULT;
     fn OnFrameWindowActivate(&self, active: BOOL) -> HRESULT;
-    fn ResizeBorder(&self, border: Unread, window: Unread, is_frame: BOOL) -> HRESULT;
-    fn TranslateAccelerator(&self, message: Unread, group: Unread, command: u32) -> HRESULT;
+    fn ResizeBorder(&self, border: UnusedPtr, window: UnusedPtr, is_frame: BOOL) -> HRESULT;
+    fn TranslateAccelerator(&self, message: UnusedPtr, group: UnusedPtr, command: u32) -> HRESULT;
     fn GetOptionKeyPath(&self, key: *mut *mut c_void, reserved: u32) -> HRESULT;
-    fn GetDropTarget(&self, own: Unread, other: *mut *mut c_void) -> HRESULT;
+    fn GetDropTarget(&self, own: UnusedPtr, other: *mut *mut c_void) -> HRESULT;
     fn GetExternal(&self, object: *mut *mut c_void) -> HRESULT;
-    fn TranslateUrl(&self, flags: u32, url: Unread, other: *mut *mut c_void) -> HRESULT;
-    fn FilterDataObject(&self, data: Unread, other: *mut *mut c_void) -> HRESULT;
+    fn TranslateUrl(&self, flags: u32, url: UnusedPtr, other: *mut *mut c_void) -> HRESULT;
+    fn FilterDataObject(&self, data: UnusedPtr, other: *mut *mut c_void) -> HRESULT;
 }
 
 #[interface("c4d244b0-d43e-11cf-893b-00aa00bdce1a")]
@@ -70,21 +77,21 @@ unsafe trait IDocHostShowUI: IUnknown {
     fn ShowMessage(
         &self,
         owner: HWND,
-        text: Unread,
-        title: Unread,
+        text: UnusedPtr,
+        title: UnusedPtr,
         kind: u32,
-        help: Unread,
+        help: UnusedPtr,
         topic: u32,
-        result: Unread,
+        result: UnusedPtr,
     ) -> HRESULT;
     fn ShowHelp(
         &self,
         owner: HWND,
-        file: Unread,
+        file: UnusedPtr,
         command: u32,
         data: u32,
         mouse: u64,
-        element: Unread,
+        element: UnusedPtr,
     ) -> HRESULT;
 }
 
@@ -96,14 +103,14 @@ unsafe trait IDocHostShowUI: IUnknown {
     IDocHostShowUI,
     DWebBrowserEvents2
 )]
-pub(super) struct Site {
+pub(super) struct BrowserHost {
     window: HWND,
     area: RECT,
     allows: Box<dyn Fn(&str) -> bool>,
     has_loaded: Cell<bool>,
 }
 
-impl Site {
+impl BrowserHost {
     pub(super) fn new(window: HWND, area: RECT, allows: Box<dyn Fn(&str) -> bool>) -> Self {
         Self { window, area, allows, has_loaded: Cell::new(false) }
     }
@@ -118,7 +125,7 @@ impl Site {
             let typed = |argument: &VARIANT, wanted: VARENUM| {
                 let kind = argument.vt();
                 let value = &raw const argument.Anonymous.Anonymous.Anonymous;
-                let inner = if kind == TO_VARIANT { (*value).pvarVal.as_ref() } else { None };
+                let inner = if kind == VARIANT_BY_REF { (*value).pvarVal.as_ref() } else { None };
                 let direct = &*inner.unwrap_or(argument).Anonymous.Anonymous;
                 (direct.vt == wanted).then_some(&raw const direct.Anonymous)
             };
@@ -153,7 +160,7 @@ impl Site {
                 (NEW_WINDOW_2 | FILE_DOWNLOAD, [cancel, ..]) | (NEW_WINDOW_3, [.., cancel, _]) => cancel,
                 _ => return Err(DISP_E_MEMBERNOTFOUND.into()),
             };
-            *typed(cancel, TO_FLAG).and_then(|cancel| (*cancel).pboolVal.as_mut()).ok_or(E_FAIL)? =
+            *typed(cancel, BOOL_BY_REF).and_then(|cancel| (*cancel).pboolVal.as_mut()).ok_or(E_FAIL)? =
                 VARIANT_TRUE;
             Ok(())
         }
@@ -161,15 +168,15 @@ impl Site {
 
     fn fail_unless_loaded(&self) {
         if !self.has_loaded.get() {
-            window::end(End::Failed);
+            window::end(WindowOutcome::Failed);
         }
     }
 }
 
-impl DWebBrowserEvents2_Impl for Site_Impl {}
+impl DWebBrowserEvents2_Impl for BrowserHost_Impl {}
 
 /// It answers for the window's properties, and receives the control's events.
-impl IDispatch_Impl for Site_Impl {
+impl IDispatch_Impl for BrowserHost_Impl {
     fn GetTypeInfoCount(&self) -> Result<u32> {
         Err(E_NOTIMPL.into())
     }
@@ -196,7 +203,7 @@ impl IDispatch_Impl for Site_Impl {
         // SAFETY: the control passes null or valid pointers, and as many arguments as it says.
         unsafe {
             if member == DOWNLOAD_CONTROL {
-                std::ptr::NonNull::new(result).ok_or(E_POINTER)?.write(DOWNLOADS.into());
+                std::ptr::NonNull::new(result).ok_or(E_POINTER)?.write(DOWNLOAD_FLAGS.into());
                 return Ok(());
             }
             let arguments = arguments.as_ref().filter(|all| !all.rgvarg.is_null());
@@ -219,19 +226,19 @@ unsafe fn nothing(result: *mut *mut c_void) -> HRESULT {
 }
 
 /// `S_OK` says that the window has shown its own menu or toolbar, which is none. The loop of messages has dropped the shortcuts.
-impl IDocHostUIHandler_Impl for Site_Impl {
-    unsafe fn ShowContextMenu(&self, _: u32, _: Unread, _: Unread, _: Unread) -> HRESULT {
+impl IDocHostUIHandler_Impl for BrowserHost_Impl {
+    unsafe fn ShowContextMenu(&self, _: u32, _: UnusedPtr, _: UnusedPtr, _: UnusedPtr) -> HRESULT {
         S_OK
     }
 
     unsafe fn GetHostInfo(&self, info: *mut HostInfo) -> HRESULT {
         // SAFETY: the control passes null or its structure.
         let Some(info) = (unsafe { info.as_mut() }) else { return E_POINTER };
-        info.flags = APPEARANCE;
+        info.flags = HOST_UI_FLAGS;
         S_OK
     }
 
-    unsafe fn ShowUI(&self, _: u32, _: Unread, _: Unread, _: Unread, _: Unread) -> HRESULT {
+    unsafe fn ShowUI(&self, _: u32, _: UnusedPtr, _: UnusedPtr, _: UnusedPtr, _: UnusedPtr) -> HRESULT {
         S_OK
     }
 
@@ -255,11 +262,11 @@ impl IDocHostUIHandler_Impl for Site_Impl {
         S_OK
     }
 
-    unsafe fn ResizeBorder(&self, _: Unread, _: Unread, _: BOOL) -> HRESULT {
+    unsafe fn ResizeBorder(&self, _: UnusedPtr, _: UnusedPtr, _: BOOL) -> HRESULT {
         S_OK
     }
 
-    unsafe fn TranslateAccelerator(&self, _: Unread, _: Unread, _: u32) -> HRESULT {
+    unsafe fn TranslateAccelerator(&self, _: UnusedPtr, _: UnusedPtr, _: u32) -> HRESULT {
         S_FALSE
     }
 
@@ -268,7 +275,7 @@ impl IDocHostUIHandler_Impl for Site_Impl {
         unsafe { nothing(key) }
     }
 
-    unsafe fn GetDropTarget(&self, _: Unread, _: *mut *mut c_void) -> HRESULT {
+    unsafe fn GetDropTarget(&self, _: UnusedPtr, _: *mut *mut c_void) -> HRESULT {
         E_NOTIMPL
     }
 
@@ -277,33 +284,33 @@ impl IDocHostUIHandler_Impl for Site_Impl {
         unsafe { nothing(object) }
     }
 
-    unsafe fn TranslateUrl(&self, _: u32, _: Unread, other: *mut *mut c_void) -> HRESULT {
+    unsafe fn TranslateUrl(&self, _: u32, _: UnusedPtr, other: *mut *mut c_void) -> HRESULT {
         // SAFETY: it is a result.
         unsafe { nothing(other) }
     }
 
-    unsafe fn FilterDataObject(&self, _: Unread, other: *mut *mut c_void) -> HRESULT {
+    unsafe fn FilterDataObject(&self, _: UnusedPtr, other: *mut *mut c_void) -> HRESULT {
         // SAFETY: it is a result.
         unsafe { nothing(other) }
     }
 }
 
 /// `S_OK` says that the window has shown the message or the help itself.
-impl IDocHostShowUI_Impl for Site_Impl {
+impl IDocHostShowUI_Impl for BrowserHost_Impl {
     unsafe fn ShowMessage(
         &self,
         _: HWND,
-        _: Unread,
-        _: Unread,
+        _: UnusedPtr,
+        _: UnusedPtr,
         _: u32,
-        _: Unread,
+        _: UnusedPtr,
         _: u32,
-        _: Unread,
+        _: UnusedPtr,
     ) -> HRESULT {
         S_OK
     }
 
-    unsafe fn ShowHelp(&self, _: HWND, _: Unread, _: u32, _: u32, _: u64, _: Unread) -> HRESULT {
+    unsafe fn ShowHelp(&self, _: HWND, _: UnusedPtr, _: u32, _: u32, _: u64, _: UnusedPtr) -> HRESULT {
         S_OK
     }
 }

@@ -4,7 +4,7 @@ use std::ffi::{CStr, c_char, c_int, c_uint, c_ulong};
 use std::ptr::{null, null_mut};
 use std::time::Duration;
 
-use super::object::{Error, Object};
+use super::object::{GError, ObjectRef};
 use super::{Pointer, c_text, copy_text};
 
 const APPLICATION_PRIORITY: c_uint = 600;
@@ -29,7 +29,7 @@ unsafe extern "C" {
         builder: Pointer,
         xml: *const c_char,
         length: isize,
-        error: *mut *mut Error,
+        error: *mut *mut GError,
     ) -> c_uint;
     fn gtk_builder_get_object(builder: Pointer, name: *const c_char) -> Pointer;
     fn gtk_widget_set_visible(widget: Pointer, visible: c_int);
@@ -106,11 +106,11 @@ pub(crate) fn every<F: Fn() + 'static>(period: Duration, work: F) {
 }
 
 /// The objects of a `.ui` file. They live until the process ends.
-pub(crate) struct Layout(Pointer);
+pub(crate) struct UiLayout(Pointer);
 
-impl Layout {
+impl UiLayout {
     /// The file can name the objects in `given`.
-    pub(crate) fn build(xml: &str, given: &[(&CStr, &Object)]) -> Result<Self, String> {
+    pub(crate) fn build(xml: &str, given: &[(&CStr, &ObjectRef)]) -> Result<Self, String> {
         let builder = gtk_builder_new();
         let mut error = null_mut();
         // SAFETY: the builder and the objects are alive, and the strings are C strings.
@@ -126,9 +126,9 @@ impl Layout {
         Ok(Self(builder))
     }
 
-    pub(crate) fn get(&self, name: &str) -> Result<Object, String> {
+    pub(crate) fn get(&self, name: &str) -> Result<ObjectRef, String> {
         // SAFETY: the builder is never freed, and returns null or an object.
-        let object = unsafe { Object::share(gtk_builder_get_object(self.0, c_text(name).as_ptr())) };
+        let object = unsafe { ObjectRef::share(gtk_builder_get_object(self.0, c_text(name).as_ptr())) };
         object.ok_or_else(|| format!("the layout has no {name}"))
     }
 }
@@ -139,7 +139,7 @@ pub(crate) enum ScreenArea {
     Bottom,
 }
 
-impl Object {
+impl ObjectRef {
     pub(crate) fn set_visible(&self, is_visible: bool) {
         // SAFETY: the object is alive.
         unsafe { gtk_widget_set_visible(self.pointer(), is_visible.into()) }
@@ -198,9 +198,9 @@ impl Object {
 
 /// The X window that has the keyboard.
 #[derive(PartialEq)]
-pub(crate) struct Focus(c_ulong);
+pub(crate) struct KeyboardFocus(c_ulong);
 
-impl Focus {
+impl KeyboardFocus {
     pub(crate) fn current() -> Self {
         let mut window = 0;
         let mut revert = 0;

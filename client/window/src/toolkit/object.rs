@@ -8,14 +8,14 @@ use super::{Pointer, c_text, copy_text};
 /// `GValue`.
 #[repr(C)]
 #[derive(Default)]
-struct Value {
+struct GValue {
     kind: usize,
     data: [u64; 2],
 }
 
 /// `GError`.
 #[repr(C)]
-pub(super) struct Error {
+pub(super) struct GError {
     domain: u32,
     code: c_int,
     pub(super) message: *const c_char,
@@ -23,20 +23,21 @@ pub(super) struct Error {
 
 /// `GClosure`.
 #[repr(C)]
-struct Closure {
+struct GClosure {
     flags: c_uint,
     marshal: Pointer,
     data: Pointer,
     notifiers: Pointer,
 }
 
-type Marshal = unsafe extern "C" fn(*mut Closure, *mut Value, c_uint, *const Value, Pointer, Pointer);
+type GClosureMarshal =
+    unsafe extern "C" fn(*mut GClosure, *mut GValue, c_uint, *const GValue, Pointer, Pointer);
 
 // Fundamental types of GLib.
-const BOOLEAN: usize = 5 << 2;
-const ENUM: usize = 12 << 2;
-const STRING: usize = 16 << 2;
-const OBJECT: usize = 20 << 2;
+const G_TYPE_BOOLEAN: usize = 5 << 2;
+const G_TYPE_ENUM: usize = 12 << 2;
+const G_TYPE_STRING: usize = 16 << 2;
+const G_TYPE_OBJECT: usize = 20 << 2;
 
 const CONTROL_MASK: c_uint = 1 << 2;
 
@@ -44,20 +45,20 @@ const CONTROL_MASK: c_uint = 1 << 2;
 unsafe extern "C" {
     fn g_object_ref(object: Pointer) -> Pointer;
     fn g_object_unref(object: Pointer);
-    fn g_object_set_property(object: Pointer, name: *const c_char, value: *const Value);
-    fn g_value_init(value: *mut Value, kind: usize) -> *mut Value;
-    fn g_value_unset(value: *mut Value);
-    fn g_value_set_string(value: *mut Value, text: *const c_char);
-    fn g_value_set_boolean(value: *mut Value, truth: c_int);
-    fn g_value_get_enum(value: *const Value) -> c_int;
-    fn g_value_peek_pointer(value: *const Value) -> Pointer;
-    fn g_type_check_value_holds(value: *const Value, kind: usize) -> c_int;
-    fn g_closure_new_simple(size: c_uint, data: Pointer) -> *mut Closure;
-    fn g_closure_set_marshal(closure: *mut Closure, marshal: Marshal);
+    fn g_object_set_property(object: Pointer, name: *const c_char, value: *const GValue);
+    fn g_value_init(value: *mut GValue, kind: usize) -> *mut GValue;
+    fn g_value_unset(value: *mut GValue);
+    fn g_value_set_string(value: *mut GValue, text: *const c_char);
+    fn g_value_set_boolean(value: *mut GValue, truth: c_int);
+    fn g_value_get_enum(value: *const GValue) -> c_int;
+    fn g_value_peek_pointer(value: *const GValue) -> Pointer;
+    fn g_type_check_value_holds(value: *const GValue, kind: usize) -> c_int;
+    fn g_closure_new_simple(size: c_uint, data: Pointer) -> *mut GClosure;
+    fn g_closure_set_marshal(closure: *mut GClosure, marshal: GClosureMarshal);
     fn g_signal_connect_closure(
         object: Pointer,
         name: *const c_char,
-        closure: *mut Closure,
+        closure: *mut GClosure,
         after: c_int,
     ) -> c_ulong;
     safe fn g_error_get_type() -> usize;
@@ -71,9 +72,9 @@ unsafe extern "C" {
 }
 
 /// A counted reference to a `GObject`. GTK and WebKit check the class of the objects that they are given.
-pub(crate) struct Object(NonNull<std::ffi::c_void>);
+pub(crate) struct ObjectRef(NonNull<std::ffi::c_void>);
 
-impl Object {
+impl ObjectRef {
     /// # Safety
     /// `pointer` is null or a live `GObject`.
     pub(super) unsafe fn share(pointer: Pointer) -> Option<Self> {
@@ -88,21 +89,23 @@ impl Object {
     }
 
     pub(crate) fn set_text(&self, property: &CStr, text: &str) {
-        let mut value = Value::default();
+        let mut value = GValue::default();
         // SAFETY: the value starts zeroed and copies the text. GLib checks it against the property's type.
         unsafe {
-            g_value_set_string(g_value_init(&mut value, STRING), c_text(text).as_ptr());
+            g_value_set_string(g_value_init(&mut value, G_TYPE_STRING), c_text(text).as_ptr());
             g_object_set_property(self.pointer(), property.as_ptr(), &value);
             g_value_unset(&mut value);
         }
     }
 
     /// Handles a signal until the process ends. Where a signal asks, `true` stops its default handler.
-    pub(crate) fn on<F: Fn(&Signal<'_>) -> bool + 'static>(&self, signal: &CStr, handler: F) {
+    pub(crate) fn on<F: Fn(&SignalValues<'_>) -> bool + 'static>(&self, signal: &CStr, handler: F) {
         // SAFETY: the handler is never freed, and `marshal::<F>` reads it with its own type.
         let id = unsafe {
-            let closure =
-                g_closure_new_simple(size_of::<Closure>() as c_uint, Box::into_raw(Box::new(handler)).cast());
+            let closure = g_closure_new_simple(
+                size_of::<GClosure>() as c_uint,
+                Box::into_raw(Box::new(handler)).cast(),
+            );
             g_closure_set_marshal(closure, marshal::<F>);
             g_signal_connect_closure(self.pointer(), signal.as_ptr(), closure, 0)
         };
@@ -114,7 +117,7 @@ impl Object {
     }
 }
 
-impl Clone for Object {
+impl Clone for ObjectRef {
     fn clone(&self) -> Self {
         // SAFETY: our reference keeps the object alive.
         unsafe { g_object_ref(self.pointer()) };
@@ -122,36 +125,36 @@ impl Clone for Object {
     }
 }
 
-impl Drop for Object {
+impl Drop for ObjectRef {
     fn drop(&mut self) {
         // SAFETY: gives up the one reference that this value holds.
         unsafe { g_object_unref(self.pointer()) }
     }
 }
 
-unsafe extern "C" fn marshal<F: Fn(&Signal<'_>) -> bool>(
-    closure: *mut Closure,
-    result: *mut Value,
+unsafe extern "C" fn marshal<F: Fn(&SignalValues<'_>) -> bool>(
+    closure: *mut GClosure,
+    result: *mut GValue,
     count: c_uint,
-    values: *const Value,
+    values: *const GValue,
     _hint: Pointer,
     _data: Pointer,
 ) {
     // SAFETY: GLib passes the closure that `on` made, at least one value, and null or an initialised result.
     unsafe {
         let handler = &*(*closure).data.cast::<F>();
-        let answer = handler(&Signal(std::slice::from_raw_parts(values, count as usize)));
-        if !result.is_null() && g_type_check_value_holds(result, BOOLEAN) != 0 {
+        let answer = handler(&SignalValues(std::slice::from_raw_parts(values, count as usize)));
+        if !result.is_null() && g_type_check_value_holds(result, G_TYPE_BOOLEAN) != 0 {
             g_value_set_boolean(result, answer.into());
         }
     }
 }
 
 /// The arguments of a signal, beginning with its sender. One that has another type than asked for is `None`.
-pub(crate) struct Signal<'a>(&'a [Value]);
+pub(crate) struct SignalValues<'a>(&'a [GValue]);
 
-impl Signal<'_> {
-    fn value(&self, at: usize, kind: usize) -> Option<&Value> {
+impl SignalValues<'_> {
+    fn value(&self, at: usize, kind: usize) -> Option<&GValue> {
         // SAFETY: the values are initialised for as long as the handler runs.
         self.0.get(at).filter(|value| unsafe { g_type_check_value_holds(*value, kind) } != 0)
     }
@@ -161,19 +164,19 @@ impl Signal<'_> {
         Some(unsafe { g_value_peek_pointer(self.value(at, kind)?) }).filter(|pointer| !pointer.is_null())
     }
 
-    pub(crate) fn object(&self, at: usize) -> Option<Object> {
+    pub(crate) fn object(&self, at: usize) -> Option<ObjectRef> {
         // SAFETY: the value holds an object.
-        unsafe { Object::share(self.pointer(at, OBJECT)?) }
+        unsafe { ObjectRef::share(self.pointer(at, G_TYPE_OBJECT)?) }
     }
 
     pub(crate) fn choice(&self, at: usize) -> Option<c_int> {
         // SAFETY: the value holds an enum.
-        Some(unsafe { g_value_get_enum(self.value(at, ENUM)?) })
+        Some(unsafe { g_value_get_enum(self.value(at, G_TYPE_ENUM)?) })
     }
 
     /// The code and the message of an error.
     pub(crate) fn error(&self, at: usize) -> Option<(c_int, String)> {
-        let error = self.pointer(at, g_error_get_type())?.cast::<Error>();
+        let error = self.pointer(at, g_error_get_type())?.cast::<GError>();
         // SAFETY: the value holds an error, whose message is a C string.
         unsafe { Some(((*error).code, copy_text((*error).message))) }
     }

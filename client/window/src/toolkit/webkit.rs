@@ -4,18 +4,18 @@ use std::ffi::{CStr, c_char, c_int};
 use std::net::SocketAddr;
 use std::ptr::{null, null_mut};
 
-use super::{Object, Pointer, c_text, copy_text};
+use super::{ObjectRef, Pointer, c_text, copy_text};
 
 // `WebKitLoadEvent`.
 pub(crate) const LOAD_COMMITTED: c_int = 2;
 pub(crate) const LOAD_FINISHED: c_int = 3;
 
 // `WebKitPolicyDecisionType`.
-pub(crate) const NAVIGATION: c_int = 0;
-pub(crate) const RESPONSE: c_int = 2;
+pub(crate) const DECISION_NAVIGATION: c_int = 0;
+pub(crate) const DECISION_RESPONSE: c_int = 2;
 
 /// The error codes of a load that a policy interrupted, and of one that was cancelled.
-pub(crate) const STOPPED: [c_int; 2] = [102, 302];
+pub(crate) const LOAD_ABORTED_CODES: [c_int; 2] = [102, 302];
 
 const CUSTOM_PROXY: c_int = 2;
 const FAIL_ON_TLS_ERRORS: c_int = 1;
@@ -57,12 +57,12 @@ unsafe extern "C" {
 }
 
 /// A browser session that stores nothing, accepts no bad certificate and connects only through `proxy`.
-pub(crate) fn context(proxy: SocketAddr, language: &str, has_sandbox: bool) -> Option<Object> {
+pub(crate) fn context(proxy: SocketAddr, language: &str, has_sandbox: bool) -> Option<ObjectRef> {
     let proxy = c_text(&format!("http://{proxy}"));
     let language = c_text(language);
     // SAFETY: the context owns the manager. WebKit copies the strings, the list that ends in null, and the settings.
     unsafe {
-        let context = Object::share(webkit_web_context_new_ephemeral())?;
+        let context = ObjectRef::share(webkit_web_context_new_ephemeral())?;
         webkit_web_context_set_sandbox_enabled(context.pointer(), has_sandbox.into());
         webkit_web_context_set_preferred_languages(context.pointer(), [language.as_ptr(), null()].as_ptr());
         let manager = webkit_web_context_get_website_data_manager(context.pointer());
@@ -74,13 +74,13 @@ pub(crate) fn context(proxy: SocketAddr, language: &str, has_sandbox: bool) -> O
     }
 }
 
-pub(crate) fn load(view: &Object, url: &str) {
+pub(crate) fn load(view: &ObjectRef, url: &str) {
     // SAFETY: the view is alive, and WebKit copies the string.
     unsafe { webkit_web_view_load_uri(view.pointer(), c_text(url).as_ptr()) }
 }
 
 /// Runs `source` in each document before the page's own scripts.
-pub(crate) fn add_script(view: &Object, source: &CStr) {
+pub(crate) fn add_script(view: &ObjectRef, source: &CStr) {
     // SAFETY: the view owns the manager, which takes its own reference to the script.
     unsafe {
         let script =
@@ -94,7 +94,7 @@ pub(crate) fn add_script(view: &Object, source: &CStr) {
 }
 
 /// The URL of a decision on a navigation.
-pub(crate) fn destination(decision: &Object) -> String {
+pub(crate) fn destination(decision: &ObjectRef) -> String {
     // SAFETY: the decision owns what the calls return. Each of them returns null for null.
     unsafe {
         let action = webkit_navigation_policy_decision_get_navigation_action(decision.pointer());
@@ -103,7 +103,7 @@ pub(crate) fn destination(decision: &Object) -> String {
 }
 
 /// The media type of a decision on a response.
-pub(crate) fn media_type(decision: &Object) -> String {
+pub(crate) fn media_type(decision: &ObjectRef) -> String {
     // SAFETY: the decision owns what the calls return. Each of them returns null for null.
     unsafe {
         copy_text(webkit_uri_response_get_mime_type(webkit_response_policy_decision_get_response(
@@ -112,12 +112,12 @@ pub(crate) fn media_type(decision: &Object) -> String {
     }
 }
 
-pub(crate) fn ignore(decision: &Object) {
+pub(crate) fn ignore(decision: &ObjectRef) {
     // SAFETY: the decision is alive.
     unsafe { webkit_policy_decision_ignore(decision.pointer()) }
 }
 
-pub(crate) fn cancel_download(download: &Object) {
+pub(crate) fn cancel_download(download: &ObjectRef) {
     // SAFETY: the download is alive.
     unsafe { webkit_download_cancel(download.pointer()) }
 }

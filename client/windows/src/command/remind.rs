@@ -1,17 +1,17 @@
 //! In a user's session: reminds the user to register or to update the profile.
 
-use super::directory::Ldap;
-use super::machine;
-use passquorum_client::log::Log;
+use super::directory::WinLdapDirectory;
+use super::platform;
+use passquorum_client::log::ClientLog;
 use passquorum_client::reminder;
-use passquorum_client::settings::Settings;
+use passquorum_client::settings::ClientSettings;
 use passquorum_client::texts::Text;
 use passquorum_win32::{computer, policy, shell};
 use std::io;
 use std::time::{Duration, Instant};
 
 /// After any other answer than a reminder. So thousands of sessions do not ask the controllers every few minutes.
-const AT_REST: Duration = Duration::from_hours(1);
+const IDLE_POLL_INTERVAL: Duration = Duration::from_hours(1);
 
 pub(super) fn repeat(controller: Option<&str>) -> io::Result<()> {
     // Windows sets this for users of a domain only.
@@ -26,7 +26,7 @@ pub(super) fn repeat(controller: Option<&str>) -> io::Result<()> {
         {
             None => settings.refresh,
             Some((every, Ok(true))) => every,
-            Some((every, Ok(false))) => every.max(AT_REST),
+            Some((every, Ok(false))) => every.max(IDLE_POLL_INTERVAL),
             Some((every, Err(error))) => {
                 log.warning(error);
                 every
@@ -38,17 +38,20 @@ pub(super) fn repeat(controller: Option<&str>) -> io::Result<()> {
 
 /// Returns whether the user needed a reminder.
 fn remind(
-    settings: &Settings,
-    log: &Log,
+    settings: &ClientSettings,
+    log: &ClientLog,
     controller: Option<&str>,
     domain: &str,
     time: Duration,
 ) -> io::Result<bool> {
-    let remembered = machine::remembered(log);
+    let remembered = platform::remembered(log);
     let language = policy::language();
     let realm = settings.affinity.as_deref().or(remembered.realm.as_deref());
-    let registration =
-        reminder::registration(&mut Ldap::open(controller, Some(domain))?, &computer::user()?, realm);
+    let registration = reminder::registration(
+        &mut WinLdapDirectory::open(controller, Some(domain))?,
+        &computer::user()?,
+        realm,
+    );
     let registration = registration.map_err(io::Error::other)?;
     log.info(&registration);
     let Some(text) = registration.reminder(&language) else { return Ok(false) };

@@ -1,38 +1,38 @@
 //! `selftest`: checks all that the links on the logon screen need. It changes no setting, and no logon.
 
-use super::{machine, site};
-use passquorum_client::log::Log;
-use passquorum_client::settings::Settings;
-use passquorum_client::store::Remembered;
-use passquorum_client::target::Target;
-use passquorum_win32::logons::{self, NotCached};
-use passquorum_win32::providers::{self, FILTER, SEPARATE_TILE, WRAPPER};
-use passquorum_win32::web::{self, Unanswered};
+use super::{platform, site};
+use passquorum_client::log::ClientLog;
+use passquorum_client::settings::ClientSettings;
+use passquorum_client::store::SiteCache;
+use passquorum_client::target_url::TargetUrl;
+use passquorum_win32::logons::{self, NotCachedReason};
+use passquorum_win32::providers::{self, FILTER_CLSID, SEPARATE_TILE_CLSID, WRAPPER_CLSID};
+use passquorum_win32::web::{self, WinHttpError};
 use passquorum_win32::{computer, policy};
-use passquorum_windows::selftest::{Outcome, SelfTest};
+use passquorum_windows::selftest::{SelfTest, WindowsCheckOutcome};
 use passquorum_windows::service;
 use std::io;
 use std::time::SystemTime;
 
-const DAY: u64 = 24 * 60 * 60;
+const SECONDS_PER_DAY: u64 = 24 * 60 * 60;
 
 /// Returns whether no check has failed.
 pub(super) fn run() -> io::Result<bool> {
     let (settings, errors) = policy::read();
-    let remembered = machine::remembered(&Log::default());
+    let remembered = platform::remembered(&ClientLog::default());
     let mut test = SelfTest::default();
     test.check("registration", registration());
     test.check("logon screen", logon_screen(&settings));
-    test.check("service", service::check_running(machine::SERVICE, "the Application log"));
+    test.check("service", service::check_running(platform::SERVICE_NAME, "the Application log"));
     if errors.is_empty() {
-        test.check("settings", Outcome::passed("each value is valid"));
+        test.check("settings", WindowsCheckOutcome::passed("each value is valid"));
     }
     for error in errors {
         test.check(
             "settings",
-            Outcome::failed(
+            WindowsCheckOutcome::failed(
                 error,
-                format_args!(r"correct the group policy that writes HKLM\{}", policy::KEY),
+                format_args!(r"correct the group policy that writes HKLM\{}", policy::POLICY_KEY),
             ),
         );
     }
@@ -40,9 +40,9 @@ pub(super) fn run() -> io::Result<bool> {
     test.check("domain", domain(&settings, &remembered));
     if urls.is_empty() {
         let fix = "publish the realm's service connection point (`passquorum directory points list`), or set SelfServiceUrl";
-        test.check("site", Outcome::failed("no address is known", fix));
+        test.check("site", WindowsCheckOutcome::failed("no address is known", fix));
     }
-    for site in urls.iter().filter_map(|url| Target::parse(url)) {
+    for site in urls.iter().filter_map(|url| TargetUrl::parse(url)) {
         let (reached, certificate) = reach(&settings, &site);
         test.check("site", reached);
         test.check("certificate", certificate);
@@ -52,94 +52,103 @@ pub(super) fn run() -> io::Result<bool> {
     test.finish()
 }
 
-fn registration() -> Outcome {
+fn registration() -> WindowsCheckOutcome {
     let library = |class| providers::library(class).filter(|library| library.is_file());
-    match [WRAPPER, SEPARATE_TILE, FILTER].map(library) {
-        [Some(library), Some(_), Some(_)] => Outcome::passed(library.display()),
-        _ => Outcome::failed(
+    match [WRAPPER_CLSID, SEPARATE_TILE_CLSID, FILTER_CLSID].map(library) {
+        [Some(library), Some(_), Some(_)] => WindowsCheckOutcome::passed(library.display()),
+        _ => WindowsCheckOutcome::failed(
             "the credential provider's library is not registered, or missing",
             "install the MSI package again",
         ),
     }
 }
 
-fn logon_screen(settings: &Settings) -> Outcome {
+fn logon_screen(settings: &ClientSettings) -> WindowsCheckOutcome {
     let wrapped = providers::to_wrap(settings);
-    let needed = if wrapped.is_some() { &[WRAPPER, FILTER, SEPARATE_TILE][..] } else { &[SEPARATE_TILE] };
+    let needed = if wrapped.is_some() {
+        &[WRAPPER_CLSID, FILTER_CLSID, SEPARATE_TILE_CLSID][..]
+    } else {
+        &[SEPARATE_TILE_CLSID]
+    };
     if let Some(class) = needed.iter().find(|class| !providers::is_in_use(**class)) {
-        return Outcome::failed(
+        return WindowsCheckOutcome::failed(
             format_args!("Windows does not load {{{class:?}}}"),
             "take it out of the policy \"Exclude credential providers\", remove its value Disabled, or install the MSI package again",
         );
     }
     match wrapped {
-        None => Outcome::passed("the links have a tile of their own, and no provider is hidden"),
+        None => WindowsCheckOutcome::passed("the links have a tile of their own, and no provider is hidden"),
         Some(class) if providers::is_in_use(class) => {
-            Outcome::passed(format_args!("the links are on the tiles of {{{class:?}}}"))
+            WindowsCheckOutcome::passed(format_args!("the links are on the tiles of {{{class:?}}}"))
         }
-        Some(class) => Outcome::failed(
+        Some(class) => WindowsCheckOutcome::failed(
             format_args!("the provider {{{class:?}}} that should show the links is missing or turned off"),
             "correct CredentialProviderGuid, or turn SeparateTileOnly on",
         ),
     }
 }
 
-fn domain(settings: &Settings, remembered: &Remembered) -> Outcome {
+fn domain(settings: &ClientSettings, remembered: &SiteCache) -> WindowsCheckOutcome {
     let domain = match computer::domain() {
         Ok(domain) => domain,
         Err(_) if !settings.offline_reset && !remembered.urls(settings).is_empty() => {
-            return Outcome::skipped("this computer is in no domain, which the link does not need");
+            return WindowsCheckOutcome::skipped(
+                "this computer is in no domain, which the link does not need",
+            );
         }
-        Err(error) => return Outcome::of_error(error, "restart Windows"),
+        Err(error) => return WindowsCheckOutcome::of_error(error, "restart Windows"),
     };
     let age =
         SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs().saturating_sub(remembered.synced);
-    if age > 2 * DAY {
+    if age > 2 * SECONDS_PER_DAY {
         let fix = "connect the computer to the company network and restart the service; sync.log says why a sync fails";
-        return Outcome::failed(format_args!("no sync with {domain} has succeeded for two days"), fix);
+        return WindowsCheckOutcome::failed(
+            format_args!("no sync with {domain} has succeeded for two days"),
+            fix,
+        );
     }
-    Outcome::passed(format_args!("{domain}, last sync {} min ago", age / 60))
+    WindowsCheckOutcome::passed(format_args!("{domain}, last sync {} min ago", age / 60))
 }
 
 /// Whether the site answers on one of the window's ways, and what that shows of its certificate.
-fn reach(settings: &Settings, site: &Target) -> (Outcome, Outcome) {
-    let mut answer = Err(Unanswered::Other(io::Error::other("the proxy settings leave no way")));
-    for proxy in site::ways(settings, site, &Log::default()) {
+fn reach(settings: &ClientSettings, site: &TargetUrl) -> (WindowsCheckOutcome, WindowsCheckOutcome) {
+    let mut answer = Err(WinHttpError::Other(io::Error::other("the proxy settings leave no way")));
+    for proxy in site::ways(settings, site, &ClientLog::default()) {
         answer = web::status_of(site, proxy.as_deref());
         if answer.is_ok() {
             break;
         }
     }
     let certificate = match &answer {
-        _ if !site.is_tls => Outcome::failed(
+        _ if !site.is_tls => WindowsCheckOutcome::failed(
             format_args!("{site} would get passwords unencrypted"),
             "give the site an https address",
         ),
-        Ok(_) => Outcome::passed(format_args!("Windows trusts that of {}", site.host)),
-        Err(Unanswered::Untrusted) => Outcome::failed(
+        Ok(_) => WindowsCheckOutcome::passed(format_args!("Windows trusts that of {}", site.host)),
+        Err(WinHttpError::Untrusted) => WindowsCheckOutcome::failed(
             format_args!("Windows refuses that of {}", site.host),
             "add its CA to the computer's Trusted Root Certification Authorities, and check its names, its dates and the clock",
         ),
-        Err(_) => Outcome::skipped(format_args!("{} is not reached", site.host)),
+        Err(_) => WindowsCheckOutcome::skipped(format_args!("{} is not reached", site.host)),
     };
     let reached = match answer {
-        Ok(status @ ..400) => Outcome::passed(format_args!("{site} answers with {status}")),
-        Ok(407) => Outcome::failed(
+        Ok(status @ ..400) => WindowsCheckOutcome::passed(format_args!("{site} answers with {status}")),
+        Ok(407) => WindowsCheckOutcome::failed(
             "the proxy asks for a password",
             "let computers reach the site without one, or set ProxyBypass",
         ),
-        Ok(status) => Outcome::failed(
+        Ok(status) => WindowsCheckOutcome::failed(
             format_args!("{site} answers with {status}"),
             "check the address, and run `passquorum doctor` on a node",
         ),
-        Err(Unanswered::Untrusted) => {
-            Outcome::skipped(format_args!("{site} is reached, but no page is asked for without trust"))
-        }
-        Err(Unanswered::UnknownName) => Outcome::failed(
+        Err(WinHttpError::Untrusted) => WindowsCheckOutcome::skipped(format_args!(
+            "{site} is reached, but no page is asked for without trust"
+        )),
+        Err(WinHttpError::UnknownName) => WindowsCheckOutcome::failed(
             format_args!("DNS does not know {} or the proxy", site.host),
             "connect to the company network, or correct the name",
         ),
-        Err(Unanswered::Other(error)) => Outcome::failed(
+        Err(WinHttpError::Other(error)) => WindowsCheckOutcome::failed(
             format_args!("{site} is not reached: {error}"),
             "check the firewall and the proxy settings",
         ),
@@ -147,42 +156,42 @@ fn reach(settings: &Settings, site: &Target) -> (Outcome, Outcome) {
     (reached, certificate)
 }
 
-fn enrolment(settings: &Settings) -> Outcome {
-    match machine::with_client(settings, "sync", |client| client.status().map_err(io::Error::other)) {
-        Err(error) => Outcome::of_error(error, "run as an administrator"),
-        _ if !settings.offline_reset => Outcome::skipped("OfflineResetButton is off"),
+fn enrolment(settings: &ClientSettings) -> WindowsCheckOutcome {
+    match platform::with_client(settings, "sync", |client| client.status().map_err(io::Error::other)) {
+        Err(error) => WindowsCheckOutcome::of_error(error, "run as an administrator"),
+        _ if !settings.offline_reset => WindowsCheckOutcome::skipped("OfflineResetButton is off"),
         Ok(Some(status)) => {
-            Outcome::passed(format_args!("as {} with realm {}", status.computer, status.realm))
+            WindowsCheckOutcome::passed(format_args!("as {} with realm {}", status.computer, status.realm))
         }
-        Ok(None) => Outcome::failed(
+        Ok(None) => WindowsCheckOutcome::failed(
             "this computer has no key for offline reset",
             "turn offline reset on in the realm, and see sync.log",
         ),
     }
 }
 
-fn cached_logons(settings: &Settings) -> Vec<Outcome> {
+fn cached_logons(settings: &ClientSettings) -> Vec<WindowsCheckOutcome> {
     let size = logons::cache_size();
     let users = logons::users();
     if !settings.offline_reset {
-        return vec![Outcome::skipped("OfflineResetButton is off")];
+        return vec![WindowsCheckOutcome::skipped("OfflineResetButton is off")];
     }
     if size == 0 {
         let fix = "raise the policy \"Interactive logon: Number of previous logons to cache\", or turn OfflineResetButton off";
-        return vec![Outcome::failed("Windows keeps none, so offline reset serves no user", fix)];
+        return vec![WindowsCheckOutcome::failed("Windows keeps none, so offline reset serves no user", fix)];
     }
     if users.is_empty() {
-        return vec![Outcome::skipped("no domain user has logged on here")];
+        return vec![WindowsCheckOutcome::skipped("no domain user has logged on here")];
     }
-    let one = |user: &logons::User| {
+    let one = |user: &logons::WindowsUser| {
         let name = format!(r"{}\{}", user.domain, user.name);
         match user.not_cached {
-            None => Outcome::passed(format_args!("{name} can reset offline")),
-            Some(NotCached::Displaced) => {
-                Outcome::skipped(format_args!("{name} has none: Windows keeps only the last {size} users"))
-            }
-            Some(NotCached::ProtectedUser) => {
-                Outcome::skipped(format_args!("{name} has none, as a member of Protected Users"))
+            None => WindowsCheckOutcome::passed(format_args!("{name} can reset offline")),
+            Some(NotCachedReason::Evicted) => WindowsCheckOutcome::skipped(format_args!(
+                "{name} has none: Windows keeps only the last {size} users"
+            )),
+            Some(NotCachedReason::ProtectedUser) => {
+                WindowsCheckOutcome::skipped(format_args!("{name} has none, as a member of Protected Users"))
             }
         }
     };

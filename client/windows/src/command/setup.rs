@@ -1,6 +1,6 @@
 //! What the MSI package cannot do by its tables. Each step may be repeated.
 
-use super::machine::{self, SERVICE};
+use super::platform::{self, SERVICE_NAME};
 use super::shortcuts;
 use passquorum_win32::policy;
 use passquorum_windows::{folder, service, system};
@@ -10,15 +10,15 @@ use std::{fs, io};
 pub(super) fn register() -> io::Result<()> {
     let register = || {
         folder::private(&policy::folder()?)?;
-        service::restart_after_failure(SERVICE)?;
-        if system::folder()?.join("Tasks").join(SERVICE).exists() {
+        service::restart_after_failure(SERVICE_NAME)?;
+        if system::folder()?.join("Tasks").join(SERVICE_NAME).exists() {
             // It fails if the task is not running.
-            let _ = system::run("schtasks.exe", &["/End", "/TN", SERVICE]);
-            system::run("schtasks.exe", &["/Delete", "/TN", SERVICE, "/F"])?;
+            let _ = system::run("schtasks.exe", &["/End", "/TN", SERVICE_NAME]);
+            system::run("schtasks.exe", &["/Delete", "/TN", SERVICE_NAME, "/F"])?;
         }
         Ok(())
     };
-    register().inspect_err(machine::report)
+    register().inspect_err(platform::report)
 }
 
 /// If the removal is rolled back, the next sync makes all of this again.
@@ -30,7 +30,7 @@ pub(super) fn unregister() -> io::Result<()> {
             Err(error) if error.kind() != io::ErrorKind::NotFound => return Err(error),
             _ => {}
         }
-        let site = machine::site_file()?;
+        let site = platform::site_file()?;
         // The script of earlier releases has left each replaced program under a name that ends with `.old`. One may still be
         // loaded, which must not stop the removal.
         for file in fs::read_dir(site.parent().unwrap_or(&site))? {
@@ -41,5 +41,5 @@ pub(super) fn unregister() -> io::Result<()> {
         }
         Ok(())
     };
-    unregister().inspect_err(machine::report)
+    unregister().inspect_err(platform::report)
 }

@@ -1,44 +1,47 @@
 //! The shortcuts to the site, on the desktop and in the Start menu.
 
-use super::machine;
-use passquorum_client::Client;
-use passquorum_client::language::Language;
+use super::platform;
+use passquorum_client::ClientContext;
+use passquorum_client::language::UserLanguage;
 use passquorum_client::texts::Text;
-use passquorum_win32::computer::Place;
+use passquorum_win32::computer::KnownFolder;
 use passquorum_win32::policy;
 use std::fs;
 use std::io;
 
 /// Our shortcuts are known by this line, whatever their language.
-const MARK: &str = "[passquorum]";
+const SHORTCUT_MARKER: &str = "[passquorum]";
 
 pub(super) fn remove() -> io::Result<()> {
-    [Place::Desktop, Place::StartMenu]
+    [KnownFolder::Desktop, KnownFolder::StartMenu]
         .into_iter()
-        .try_for_each(|place| keep_shortcut(place, None, &Language::default()))
+        .try_for_each(|place| keep_shortcut(place, None, &UserLanguage::default()))
 }
 
-pub(super) fn keep(Client { settings, log, .. }: Client<'_>) {
-    let urls = machine::remembered(log).urls(settings);
+pub(super) fn keep(ClientContext { settings, log, .. }: ClientContext<'_>) {
+    let urls = platform::remembered(log).urls(settings);
     let language = policy::language();
-    for (place, is_wanted) in
-        [(Place::Desktop, settings.desktop_shortcut), (Place::StartMenu, settings.start_menu_shortcut)]
-    {
+    for (place, is_wanted) in [
+        (KnownFolder::Desktop, settings.desktop_shortcut),
+        (KnownFolder::StartMenu, settings.start_menu_shortcut),
+    ] {
         if let Err(error) = keep_shortcut(place, urls.first().filter(|_| is_wanted), &language) {
             log.error(format_args!("cannot keep the shortcut in {place:?}: {error}"));
         }
     }
 }
 
-fn keep_shortcut(place: Place, url: Option<&String>, language: &Language) -> io::Result<()> {
+fn keep_shortcut(place: KnownFolder, url: Option<&String>, language: &UserLanguage) -> io::Result<()> {
     let folder = place.path()?;
     let file = folder.join(format!("{}.url", Text::Shortcut.of(language)));
-    let content = url.map(|url| format!("[InternetShortcut]\r\nURL={url}\r\n{MARK}\r\n"));
+    let content = url.map(|url| format!("[InternetShortcut]\r\nURL={url}\r\n{SHORTCUT_MARKER}\r\n"));
     for entry in fs::read_dir(&folder)? {
         let path = entry?.path();
         let is_stale =
             path.extension().is_some_and(|kind| kind == "url") && (path != file || content.is_none());
-        if is_stale && fs::read_to_string(&path).is_ok_and(|text| text.lines().any(|line| line == MARK)) {
+        if is_stale
+            && fs::read_to_string(&path).is_ok_and(|text| text.lines().any(|line| line == SHORTCUT_MARKER))
+        {
             fs::remove_file(path)?;
         }
     }

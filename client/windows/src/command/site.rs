@@ -1,57 +1,57 @@
 //! The window with the site. The logon screen starts it as SYSTEM, which only starts it again without rights.
 
-use super::machine;
-use passquorum_client::language::Language;
-use passquorum_client::log::Log;
-use passquorum_client::proxy::Route;
-use passquorum_client::settings::Settings;
-use passquorum_client::target::Target;
+use super::platform;
+use passquorum_client::language::UserLanguage;
+use passquorum_client::log::ClientLog;
+use passquorum_client::proxy::ProxyRoute;
+use passquorum_client::settings::ClientSettings;
+use passquorum_client::target_url::TargetUrl;
 use passquorum_client::texts::Text;
-use passquorum_win32::browser::Visit;
-use passquorum_win32::form::{Form, Line};
-use passquorum_win32::policy::{self, State};
+use passquorum_win32::browser::BrowserOptions;
+use passquorum_win32::form::{DialogForm, DialogLine};
+use passquorum_win32::policy::{self, StateFolder};
 use passquorum_win32::{computer, logon_screen, process, web};
 use std::io;
 use std::process::ExitCode;
 use std::time::Duration;
 
 /// The command of the process without rights.
-pub(super) const CONFINED: &str = "confined-window";
+pub(super) const CONFINED_COMMAND: &str = "confined-window";
 /// The next person at the computer must not find a run that is half done.
-const IDLE: Duration = Duration::from_mins(5);
+const IDLE_TIMEOUT: Duration = Duration::from_mins(5);
 /// The exit code of that process if the first page did not load.
-const NOT_LOADED: u8 = 2;
+const EXIT_NOT_LOADED: u8 = 2;
 
 pub(super) fn open() -> io::Result<()> {
     let settings = policy::read().0;
     let language = computer::language();
-    let state = State::open(&settings, "logon-screen");
+    let state = StateFolder::open(&settings, "logon-screen");
     let log = state.as_ref().map(|state| state.log.clone()).unwrap_or_default();
-    let urls = machine::remembered(&log).urls(&settings);
+    let urls = platform::remembered(&log).urls(&settings);
     if urls.is_empty() {
-        return show_message(&settings, &language, Text::NoSite.of(&Language::of(&language)));
+        return show_message(&settings, &language, Text::NoSite.of(&UserLanguage::of(&language)));
     }
     match try_each(&urls, &settings, &language, &log).inspect_err(|error| log.error(error)) {
         Ok(true) => Ok(()),
-        failed => show_message(&settings, &language, Text::NotOpened.of(&Language::of(&language)))
+        failed => show_message(&settings, &language, Text::NotOpened.of(&UserLanguage::of(&language)))
             .and(failed.map(drop)),
     }
 }
 
 /// Tries each URL, on each way to it, until one loads. Each try is a process, since a proxy holds for a process.
-fn try_each(urls: &[String], settings: &Settings, language: &str, log: &Log) -> io::Result<bool> {
+fn try_each(urls: &[String], settings: &ClientSettings, language: &str, log: &ClientLog) -> io::Result<bool> {
     let program = std::env::current_exe()?;
     let owner = logon_screen::owner().addr().to_string();
-    for (url, site) in urls.iter().filter_map(|url| Some((url, Target::parse(url)?))) {
+    for (url, site) in urls.iter().filter_map(|url| Some((url, TargetUrl::parse(url)?))) {
         for proxy in ways(settings, &site, log) {
             let way = proxy.as_ref().map_or("directly".into(), |proxy| format!("through {proxy}"));
             log.detail(format_args!("opening {url} {way}"));
             match process::run_confined(
                 &program,
-                &[CONFINED, language, url, proxy.as_deref().unwrap_or_default(), &owner],
+                &[CONFINED_COMMAND, language, url, proxy.as_deref().unwrap_or_default(), &owner],
             )? {
                 0 => return Ok(true),
-                code if code == u32::from(NOT_LOADED) => {
+                code if code == u32::from(EXIT_NOT_LOADED) => {
                     log.warning(format_args!("cannot load {url} {way}; `selftest` finds the reason"));
                 }
                 code => {
@@ -66,15 +66,23 @@ fn try_each(urls: &[String], settings: &Settings, language: &str, log: &Log) -> 
 /// In the process without rights. An empty `proxy` is a direct connection.
 pub(super) fn browse(language: &str, url: &str, proxy: &str) -> ExitCode {
     let settings = policy::read().0;
-    let shown =
-        Target::parse(url).ok_or_else(|| io::Error::other(format!("{url} is not a site"))).and_then(|site| {
-            let title = settings.link_text(&Language::of(language));
+    let shown = TargetUrl::parse(url)
+        .ok_or_else(|| io::Error::other(format!("{url} is not a site")))
+        .and_then(|site| {
+            let title = settings.link_text(&UserLanguage::of(language));
             let proxy = Some(proxy).filter(|proxy| !proxy.is_empty());
-            Visit { title, url, proxy, allows: Box::new(move |url| is_at(&site, url)), idle: IDLE }.show()
+            BrowserOptions {
+                title,
+                url,
+                proxy,
+                allows: Box::new(move |url| is_at(&site, url)),
+                idle: IDLE_TIMEOUT,
+            }
+            .show()
         });
     match shown {
         Ok(true) => ExitCode::SUCCESS,
-        Ok(false) => NOT_LOADED.into(),
+        Ok(false) => EXIT_NOT_LOADED.into(),
         Err(error) => {
             policy::users_log(&settings, "window").error(error);
             ExitCode::FAILURE
@@ -83,19 +91,19 @@ pub(super) fn browse(language: &str, url: &str, proxy: &str) -> ExitCode {
 }
 
 /// A site that is named with `http` may also move to `https`.
-fn is_at(site: &Target, url: &str) -> bool {
-    let secured = Target { is_tls: true, port: 443, ..site.clone() };
-    Target::parse(url)
+fn is_at(site: &TargetUrl, url: &str) -> bool {
+    let secured = TargetUrl { is_tls: true, port: 443, ..site.clone() };
+    TargetUrl::parse(url)
         .is_some_and(|next| site.is_same_origin(&next) || (!site.is_tls && secured.is_same_origin(&next)))
 }
 
 /// The proxies to try, in order. `None` is a direct connection.
-pub(super) fn ways(settings: &Settings, site: &Target, log: &Log) -> Vec<Option<String>> {
+pub(super) fn ways(settings: &ClientSettings, site: &TargetUrl, log: &ClientLog) -> Vec<Option<String>> {
     let Some(proxy) = &settings.proxy else { return vec![None] };
     let proxies = match proxy.route(site).map_err(io::Error::other) {
-        Ok(Route::Bypassed) => Ok(Vec::new()),
-        Ok(Route::Server(host, port)) => Ok(vec![Target { host, port, ..site.clone() }.authority()]),
-        Ok(Route::Script(script)) => web::proxies_by_script(script, &site.to_string()),
+        Ok(ProxyRoute::Bypassed) => Ok(Vec::new()),
+        Ok(ProxyRoute::Server(host, port)) => Ok(vec![TargetUrl { host, port, ..site.clone() }.authority()]),
+        Ok(ProxyRoute::Script(script)) => web::proxies_by_script(script, &site.to_string()),
         Err(error) => Err(error),
     };
     let proxies = proxies.inspect_err(|error| log.error(format_args!("no proxy: {error}")));
@@ -103,16 +111,16 @@ pub(super) fn ways(settings: &Settings, site: &Target, log: &Log) -> Vec<Option<
     proxies.unwrap_or_default().into_iter().map(Some).chain(is_direct.then_some(None)).collect()
 }
 
-fn show_message(settings: &Settings, language: &str, text: &str) -> io::Result<()> {
-    let language = Language::of(language);
-    let form = Form {
+fn show_message(settings: &ClientSettings, language: &str, text: &str) -> io::Result<()> {
+    let language = UserLanguage::of(language);
+    let form = DialogForm {
         title: settings.link_text(&language).to_owned(),
         is_right_to_left: language.is_right_to_left(),
-        lines: vec![Line::Text(text.to_owned())],
+        lines: vec![DialogLine::Text(text.to_owned())],
         qr: None,
         field: None,
         confirm: Text::Continue.of(&language).to_owned(),
         cancel: None,
     };
-    form.ask(IDLE).map(drop)
+    form.ask(IDLE_TIMEOUT).map(drop)
 }

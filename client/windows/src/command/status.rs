@@ -1,17 +1,18 @@
 //! What an administrator asks first when the client does not work.
 
-use super::{machine, sync};
-use passquorum_client::log::Log;
+use super::{platform, sync};
+use passquorum_client::log::ClientLog;
 use passquorum_win32::{computer, logons, policy};
 use std::io::{self, Write as _};
 use std::time::SystemTime;
 
 pub(super) fn print() -> io::Result<()> {
     let (settings, errors) = policy::read();
-    let remembered = machine::remembered(&Log::default());
+    let remembered = platform::remembered(&ClientLog::default());
     let now = SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default().as_secs();
-    let mut lines = vec![format!("client: {}", sync::PROGRAM)];
-    lines.extend(errors.iter().map(|error| format!(r"wrong setting in HKLM\{}: {error}", policy::KEY)));
+    let mut lines = vec![format!("client: {}", sync::CLIENT_VERSION)];
+    lines
+        .extend(errors.iter().map(|error| format!(r"wrong setting in HKLM\{}: {error}", policy::POLICY_KEY)));
     lines.push(format!("domain: {}", computer::domain().unwrap_or_else(|error| error.to_string())));
     lines.push(match remembered.synced {
         0 => "last sync: never; see sync.log".to_owned(),
@@ -20,7 +21,7 @@ pub(super) fn print() -> io::Result<()> {
     let urls = remembered.urls(&settings);
     lines.push(format!("site: {}", if urls.is_empty() { "not known".to_owned() } else { urls.join(" ") }));
     let enrolment =
-        machine::with_client(&settings, "sync", |client| client.status().map_err(io::Error::other));
+        platform::with_client(&settings, "sync", |client| client.status().map_err(io::Error::other));
     lines.push(match enrolment {
         Err(error) => format!("offline reset: not known: {error}"),
         _ if !settings.offline_reset => "offline reset: turned off".to_owned(),

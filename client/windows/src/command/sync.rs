@@ -1,27 +1,27 @@
 //! The periodic work as SYSTEM: the core's sync, the users' UPNs, and the shortcuts.
 
-use super::directory::Ldap;
-use super::machine::{self, SERVICE};
+use super::directory::WinLdapDirectory;
+use super::platform::{self, SERVICE_NAME};
 use super::shortcuts;
-use passquorum_client::Client;
-use passquorum_client::sync::Outcome;
+use passquorum_client::ClientContext;
+use passquorum_client::sync::SyncOutcome;
 use passquorum_win32::{computer, logons, policy};
 use passquorum_windows::service;
 use std::io;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
 
-pub(super) const PROGRAM: &str = concat!("windows ", env!("CARGO_PKG_VERSION"));
+pub(super) const CLIENT_VERSION: &str = concat!("windows ", env!("CARGO_PKG_VERSION"));
 
-pub(super) fn once(controller: Option<&str>) -> io::Result<Outcome> {
+pub(super) fn once(controller: Option<&str>) -> io::Result<SyncOutcome> {
     let (settings, errors) = policy::read();
-    machine::with_client(&settings, "sync", |client| {
+    platform::with_client(&settings, "sync", |client| {
         errors.iter().for_each(|error| client.log.warning(format_args!("group policy: {error}")));
         let joined = if controller.is_some() { Ok(()) } else { computer::domain().map(drop) };
         // A laptop is often away from its controllers.
-        let directory = joined.and_then(|()| Ldap::open(controller, None));
+        let directory = joined.and_then(|()| WinLdapDirectory::open(controller, None));
         let synced = directory.inspect_err(|error| client.log.warning(error)).and_then(|mut directory| {
             let synced =
-                client.sync(&mut directory, &computer::name()?, PROGRAM).map_err(io::Error::other)?;
+                client.sync(&mut directory, &computer::name()?, CLIENT_VERSION).map_err(io::Error::other)?;
             note_names(client, &mut directory);
             Ok(synced)
         });
@@ -30,7 +30,7 @@ pub(super) fn once(controller: Option<&str>) -> io::Result<Outcome> {
     })
 }
 
-fn note_names(client: Client<'_>, directory: &mut Ldap) {
+fn note_names(client: ClientContext<'_>, directory: &mut WinLdapDirectory) {
     let users = if client.settings.offline_reset { logons::users() } else { Vec::new() };
     let users: Vec<_> = users.iter().filter(|user| user.not_cached.is_none()).map(|user| user.guid).collect();
     if let Err(error) = client.note_principal_names(directory, &users) {
@@ -42,7 +42,7 @@ fn note_names(client: Client<'_>, directory: &mut Ldap) {
 pub(super) fn repeat(stop: &Receiver<()>) -> io::Result<()> {
     loop {
         if once(None).is_err() {
-            policy::State::open(&policy::read().0, "sync")?;
+            policy::StateFolder::open(&policy::read().0, "sync")?;
         }
         if stop.recv_timeout(policy::read().0.refresh) != Err(RecvTimeoutError::Timeout) {
             return Ok(());
@@ -51,5 +51,5 @@ pub(super) fn repeat(stop: &Receiver<()>) -> io::Result<()> {
 }
 
 pub(super) fn serve() -> io::Result<()> {
-    service::run(SERVICE, |stop| repeat(stop).inspect_err(machine::report).is_ok())
+    service::run(SERVICE_NAME, |stop| repeat(stop).inspect_err(platform::report).is_ok())
 }

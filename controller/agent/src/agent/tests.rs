@@ -3,12 +3,12 @@
 mod released;
 
 use super::*;
-use crate::directory::Entry;
-use crate::problem::NotTaken;
+use crate::directory::AgentEntry;
+use crate::error::RulesDocumentError;
 use base64::Engine as _;
 use passquorum_local::fixtures::{policy, published};
 use passquorum_rules::controller::published::{
-    BreachListId, OnFailure, PURPOSE, RuleSet, Untrusted, breaches_container, signed_bytes,
+    BreachListId, FailureMode, RuleSet, SIGNATURE_PURPOSE, VerifyRulesError, breaches_container, signed_bytes,
 };
 use ring::rand::SystemRandom;
 use ring::signature::{ECDSA_P256_SHA256_ASN1_SIGNING as P256, EcdsaKeyPair, KeyPair as _};
@@ -20,7 +20,7 @@ const CONTAINER: &str = "CN=rules,DC=x";
 const GROUP: &str = "CN=g,DC=x";
 
 struct Fake {
-    objects: BTreeMap<String, (Kind, Entry)>,
+    objects: BTreeMap<String, (ObjectFilter, AgentEntry)>,
     usn: u32,
     clock: Rc<Cell<Instant>>,
     /// Each takes four seconds.
@@ -30,47 +30,56 @@ struct Fake {
 }
 
 impl Fake {
-    fn set(&mut self, dn: &str, kind: Kind, values: &[(&str, &str)]) {
+    fn set(&mut self, dn: &str, kind: ObjectFilter, values: &[(&str, &str)]) {
         self.usn += 1;
         let usn = self.usn.to_string();
         let entry = |dn: &str, values: &[(&str, &str)]| {
             let all = values.iter().copied().chain([("uSNChanged", usn.as_str())]);
-            Entry::new(dn.into(), all.map(|(name, value)| (name.into(), vec![value.into()])))
+            AgentEntry::new(dn.into(), all.map(|(name, value)| (name.into(), vec![value.into()])))
         };
         let root =
             [("defaultNamingContext", "DC=x"), ("highestCommittedUSN", &usn), ("serverName", "CN=server")];
-        self.objects.insert(String::new(), (Kind::Any, entry("", &root)));
+        self.objects.insert(String::new(), (ObjectFilter::Any, entry("", &root)));
         self.objects.insert(dn.into(), (kind, entry(dn, values)));
     }
 
     fn set_text(&mut self, dn: &str, text: &str) {
-        self.set(dn, Kind::Any, &[("serviceBindingInformation", text)]);
+        self.set(dn, ObjectFilter::Any, &[("serviceBindingInformation", text)]);
     }
 
     fn add_member(&mut self, name: &str) {
-        self.set(&format!("CN={name},DC=x"), Kind::User, &[("sAMAccountName", name), ("memberOf", GROUP)]);
+        self.set(
+            &format!("CN={name},DC=x"),
+            ObjectFilter::User,
+            &[("sAMAccountName", name), ("memberOf", GROUP)],
+        );
     }
 }
 
-impl Directory for Fake {
-    fn search(&mut self, search: Search<'_>, each: &mut dyn FnMut(Entry)) -> Result<(), DirectoryError> {
-        if search.kind == Kind::User {
+impl AgentDirectory for Fake {
+    fn search(
+        &mut self,
+        search: AgentSearch<'_>,
+        each: &mut dyn FnMut(AgentEntry),
+    ) -> Result<(), AgentDirectoryError> {
+        if search.kind == ObjectFilter::User {
             self.listings += 1;
             self.clock.set(self.clock.get() + Duration::from_secs(4));
             if !self.lists_users {
-                return Err(DirectoryError("busy".into()));
+                return Err(AgentDirectoryError("busy".into()));
             }
         }
         for (dn, (kind, entry)) in &self.objects {
-            let is_within = dn == search.base || search.depth == Depth::Subtree && dn.ends_with(search.base);
-            if is_within && [Kind::Any, *kind].contains(&search.kind) {
+            let is_within =
+                dn == search.base || search.depth == AgentSearchScope::Subtree && dn.ends_with(search.base);
+            if is_within && [ObjectFilter::Any, *kind].contains(&search.kind) {
                 each(entry.clone());
             }
         }
         Ok(())
     }
 
-    fn write(&mut self, dn: &str, _: &str, value: &str) -> Result<(), DirectoryError> {
+    fn write(&mut self, dn: &str, _: &str, value: &str) -> Result<(), AgentDirectoryError> {
         assert_eq!(dn, "CN=passquorum-agent,CN=DC1,DC=x");
         self.reports.push(serde_json::from_str(value).unwrap());
         Ok(())
@@ -82,12 +91,12 @@ struct FakeHost {
     events: Vec<u16>,
 }
 
-impl Host for FakeHost {
-    fn filter_is_active(&mut self) -> Result<Option<bool>, Problem> {
+impl AgentHost for FakeHost {
+    fn filter_is_active(&mut self) -> Result<Option<bool>, AgentError> {
         Ok(None)
     }
 
-    fn log(&mut self, event: Event) {
+    fn log(&mut self, event: ControllerEvent) {
         self.events.push(event.number());
     }
 
@@ -114,7 +123,7 @@ fn rules(name: &str) -> RuleSet {
 }
 
 fn signed(rules: &RuleSet, issued: u64, key: &EcdsaKeyPair) -> String {
-    let sign = |text: &str| key.sign(&SystemRandom::new(), &signed_bytes(PURPOSE, text));
+    let sign = |text: &str| key.sign(&SystemRandom::new(), &signed_bytes(SIGNATURE_PURPOSE, text));
     rules.document(issued, |text| sign(text).map(|signature| signature.as_ref().to_vec())).unwrap()
 }
 
@@ -123,11 +132,11 @@ impl World {
     fn new() -> Self {
         let key = new_key();
         let temporary = tempfile::tempdir().unwrap();
-        let config = Config {
+        let config = AgentConfig {
             realm: "realm".into(),
             realm_key: key.public_key().as_ref().into(),
             container: CONTAINER.into(),
-            folder: Folder::at(temporary.path().join("folder")),
+            folder: LocalFolder::at(temporary.path().join("folder")),
             breach_source: Some(temporary.path().join("source")),
             socket: None,
             interval: Duration::from_secs(5),
@@ -136,8 +145,8 @@ impl World {
         let (objects, reports) = Default::default();
         let mut directory =
             Fake { objects, usn: 0, clock: clock.clone(), listings: 0, lists_users: true, reports };
-        directory.set("CN=server", Kind::Any, &[("serverReference", "CN=DC1,DC=x")]);
-        directory.set(GROUP, Kind::Group, &[]);
+        directory.set("CN=server", ObjectFilter::Any, &[("serverReference", "CN=DC1,DC=x")]);
+        directory.set(GROUP, ObjectFilter::Group, &[]);
         directory.add_member("ada");
         let agent = Agent::new(config, directory, FakeHost { clock, events: Vec::new() });
         let mut world = Self { agent, key, temporary };
@@ -163,7 +172,7 @@ impl World {
         std::mem::take(&mut self.agent.host.events)
     }
 
-    fn folder(&self) -> &Folder {
+    fn folder(&self) -> &LocalFolder {
         &self.agent.config.folder
     }
 
@@ -173,40 +182,40 @@ impl World {
     }
 
     fn list(&self) -> Vec<u8> {
-        std::fs::read(self.folder().path(Item::Breaches)).unwrap()
+        std::fs::read(self.folder().path(LocalFile::Breaches)).unwrap()
     }
 }
 
 #[test]
 fn a_damaged_forged_foreign_or_older_document_is_reported_once_and_changes_nothing() {
     let mut world = World::new();
-    let next = RuleSet { on_failure: OnFailure::Closed, ..rules("next") };
+    let next = RuleSet { on_failure: FailureMode::Closed, ..rules("next") };
     let foreign = |realm: &str, container: &str| {
         let realm = realm.to_owned();
         let container = container.to_owned();
         let rules = RuleSet { realm: realm.clone(), container: container.clone(), ..next.clone() };
-        (signed(&rules, 11, &world.key), NotTaken::Foreign { realm, container })
+        (signed(&rules, 11, &world.key), RulesDocumentError::Foreign { realm, container })
     };
     for (document, reason) in [
-        ("rubbish".to_owned(), Untrusted::Damaged.into()),
-        (signed(&next, 11, &new_key()), Untrusted::Signature.into()),
+        ("rubbish".to_owned(), VerifyRulesError::Damaged.into()),
+        (signed(&next, 11, &new_key()), VerifyRulesError::Signature.into()),
         foreign("other", CONTAINER),
         foreign("realm", "CN=rules,DC=y"),
-        (signed(&next, 9, &world.key), NotTaken::Older),
+        (signed(&next, 9, &world.key), RulesDocumentError::Older),
     ] {
         world.agent.directory.set_text(CONTAINER, &document);
         assert_eq!([world.round(100), world.round(100)], [vec![211], vec![]]);
         assert_eq!(world.agent.directory.reports.last().unwrap().problems, [reason.to_string()]);
         assert_eq!(
             (world.policy_of("ada").unwrap().as_str(), world.folder().on_failure()),
-            ("first", OnFailure::Open)
+            ("first", FailureMode::Open)
         );
     }
     world.publish(&next, 11);
     assert_eq!(world.round(0), [210, 221]);
     assert_eq!(
         (world.policy_of("ada").unwrap().as_str(), world.folder().on_failure()),
-        ("next", OnFailure::Closed)
+        ("next", FailureMode::Closed)
     );
 }
 
@@ -217,7 +226,7 @@ fn the_kept_document_repairs_the_file_and_follows_groups_after_a_restart() {
     assert_eq!(world.round(0), [210]);
     world.publish(&rules("older"), 9);
     world.agent.directory.add_member("bob");
-    world.folder().put(Item::Rules, b"damaged").unwrap();
+    world.folder().put(LocalFile::Rules, b"damaged").unwrap();
     let mut world = world.restarted();
     assert_eq!(world.round(0), [210, 211]);
     assert_eq!(world.policy_of("bob").unwrap(), "first");
@@ -274,7 +283,7 @@ fn only_the_list_of_breaches_that_the_rules_name_replaces_the_former_one() {
     world.publish(&naming(b"small"), 11);
     upload(&mut world, b"wrong");
     assert_eq!(world.round(0), [210, 220]);
-    assert!(!world.folder().path(Item::Breaches).exists());
+    assert!(!world.folder().path(LocalFile::Breaches).exists());
     upload(&mut world, b"small");
     assert_eq!((world.round(0), world.list()), (vec![221], b"small".to_vec()));
 
@@ -293,6 +302,6 @@ fn only_the_list_of_breaches_that_the_rules_name_replaces_the_former_one() {
     set_modified(modified + Duration::from_secs(1));
     assert!(world.round(0) == [221] && world.list() == large);
 
-    world.folder().put(Item::Breaches, b"damaged").unwrap();
+    world.folder().put(LocalFile::Breaches, b"damaged").unwrap();
     assert!(world.round(0).is_empty() && world.list() == large);
 }

@@ -4,21 +4,22 @@ use passquorum_windows::system;
 use std::io;
 use windows_registry::LOCAL_MACHINE;
 
-const KEY: &str = r"SYSTEM\CurrentControlSet\Control\Lsa";
-const LIST: &str = "Notification Packages";
+const LSA_KEY: &str = r"SYSTEM\CurrentControlSet\Control\Lsa";
+const PACKAGES_VALUE: &str = "Notification Packages";
 /// The library in `System32`, without `.dll`.
-pub(super) const FILTER: &str = "passquorum_filter";
+pub(super) const FILTER_NAME: &str = "passquorum_filter";
 
 fn packages() -> io::Result<Vec<String>> {
-    let key = LOCAL_MACHINE.open(KEY)?;
+    let key = LOCAL_MACHINE.open(LSA_KEY)?;
     // A list that exists and cannot be read must not be replaced by ours alone.
-    let mut packages = if key.get_type(LIST).is_ok() { key.get_multi_string(LIST)? } else { Vec::new() };
+    let mut packages =
+        if key.get_type(PACKAGES_VALUE).is_ok() { key.get_multi_string(PACKAGES_VALUE)? } else { Vec::new() };
     packages.retain(|package| !package.is_empty());
     Ok(packages)
 }
 
 fn is_ours(package: &str) -> bool {
-    package.eq_ignore_ascii_case(FILTER)
+    package.eq_ignore_ascii_case(FILTER_NAME)
 }
 
 pub(super) fn is_listed() -> io::Result<bool> {
@@ -32,8 +33,8 @@ pub(super) fn set_listed(is_wanted: bool) -> io::Result<()> {
     }
     let present = packages()?;
     let others = present.iter().map(String::as_str).filter(|package| !is_ours(package));
-    let packages: Vec<_> = others.chain(is_wanted.then_some(FILTER)).collect();
-    Ok(LOCAL_MACHINE.create(KEY)?.set_multi_string(LIST, &packages)?)
+    let packages: Vec<_> = others.chain(is_wanted.then_some(FILTER_NAME)).collect();
+    Ok(LOCAL_MACHINE.create(LSA_KEY)?.set_multi_string(PACKAGES_VALUE, &packages)?)
 }
 
 /// Whether LSASS runs protected now, or will after a restart. The firmware can keep the protection on without the registry's
@@ -43,7 +44,7 @@ pub(super) fn is_protected() -> bool {
         "/q:*[System[Provider[@Name='Microsoft-Windows-Wininit'] and EventID=12 and TimeCreated[timediff(@SystemTime)<={}]]]",
         system::uptime().as_millis()
     );
-    matches!(LOCAL_MACHINE.open(KEY).and_then(|key| key.get_u32("RunAsPPL")), Ok(1 | 2))
+    matches!(LOCAL_MACHINE.open(LSA_KEY).and_then(|key| key.get_u32("RunAsPPL")), Ok(1 | 2))
         || system::run("wevtutil.exe", &["qe", "System", &query, "/c:1"])
             .is_ok_and(|events| events.contains(&b'<'))
 }

@@ -2,11 +2,11 @@
 //!
 //! The package runs `remember`, then `register` or `unregister`, and `undo` if it rolls back. Each step may be repeated.
 
-use super::{SERVICE, default_config, lsa};
-use crate::config::Config;
-use passquorum_local::event::Event;
-use passquorum_local::folder::Folder;
-use passquorum_windows::{filter_mark, folder, service};
+use super::{SERVICE_NAME, default_config, lsa};
+use crate::config::AgentConfig;
+use passquorum_local::event::ControllerEvent;
+use passquorum_local::folder::LocalFolder;
+use passquorum_windows::{filter_marker, folder, service};
 use std::ffi::OsString;
 use std::path::Path;
 use std::process::ExitCode;
@@ -14,7 +14,7 @@ use std::{fs, io};
 use windows_registry::{LOCAL_MACHINE, Type};
 
 /// It is gone after a restart. The settings contain no secret.
-const REMEMBERED: &str = r"SYSTEM\CurrentControlSet\Control\passquorum-setup";
+const ROLLBACK_KEY: &str = r"SYSTEM\CurrentControlSet\Control\passquorum-setup";
 
 pub(crate) fn run(arguments: &[OsString]) -> ExitCode {
     let done = match arguments {
@@ -26,15 +26,15 @@ pub(crate) fn run(arguments: &[OsString]) -> ExitCode {
     };
     let Err(error) = done else { return ExitCode::SUCCESS };
     // Windows Installer does not keep a program's output.
-    Event::SetupFailed(error.to_string()).log();
+    ControllerEvent::SetupFailed(error.to_string()).log();
     eprintln!("passquorum-agent: {error}");
     ExitCode::from(2)
 }
 
 fn remember() -> io::Result<()> {
-    let _ = LOCAL_MACHINE.remove_tree(REMEMBERED);
-    let local = Folder::default();
-    let key = LOCAL_MACHINE.options().write().create().volatile().open(REMEMBERED)?;
+    let _ = LOCAL_MACHINE.remove_tree(ROLLBACK_KEY);
+    let local = LocalFolder::default();
+    let key = LOCAL_MACHINE.options().write().create().volatile().open(ROLLBACK_KEY)?;
     // A folder that is refused holds no settings of ours.
     let held = local.root().exists().then(|| folder::private(local.root()).ok()).flatten();
     if let Some(settings) =
@@ -47,7 +47,7 @@ fn remember() -> io::Result<()> {
 
 /// The agent makes the folder's other files again from the directory.
 fn undo() -> io::Result<()> {
-    let key = LOCAL_MACHINE.open(REMEMBERED)?;
+    let key = LOCAL_MACHINE.open(ROLLBACK_KEY)?;
     lsa::set_listed(key.get_u32("Listed")? == 1)?;
     key.get_value("Settings").map_or_else(|_| remove_data(), |settings| put_settings(&settings))
 }
@@ -56,9 +56,9 @@ fn undo() -> io::Result<()> {
 fn register(package: &Path, named: &Path) -> io::Result<()> {
     let is_named = !named.as_os_str().is_empty();
     let source = package.with_file_name(if is_named { named } else { Path::new("agent.toml") });
-    let _held = folder::private(Folder::default().root())?;
+    let _held = folder::private(LocalFolder::default().root())?;
     if is_named || source.exists() {
-        Config::read(&source)?;
+        AgentConfig::read(&source)?;
         put_settings(&fs::read(&source)?)?;
     } else if !default_config().exists() {
         return Err(io::Error::other(format!(
@@ -66,11 +66,11 @@ fn register(package: &Path, named: &Path) -> io::Result<()> {
             source.display()
         )));
     }
-    service::restart_after_failure(SERVICE)?;
+    service::restart_after_failure(SERVICE_NAME)?;
     lsa::set_listed(true)?;
     if lsa::is_protected() {
         let warning = "LSA protection is on, so Windows loads the filter only if Microsoft has signed it; see controllers.md";
-        Event::SetupWarning(warning.to_owned()).log();
+        ControllerEvent::SetupWarning(warning.to_owned()).log();
     }
     Ok(())
 }
@@ -81,17 +81,17 @@ fn unregister() -> io::Result<()> {
 }
 
 fn put_settings(settings: &[u8]) -> io::Result<()> {
-    let _held = folder::private(Folder::default().root())?;
+    let _held = folder::private(LocalFolder::default().root())?;
     fs::write(default_config(), settings)
 }
 
 /// Without its files the filter accepts every password.
 fn remove_data() -> io::Result<()> {
-    let root = Folder::default();
+    let root = LocalFolder::default();
     // A folder that is refused is not ours.
     let Ok(held) = folder::private(root.root()) else { return Ok(()) };
     fs::read_dir(root.root())?.try_for_each(|file| fs::remove_file(file?.path()))?;
     drop(held);
     // A loaded filter still reads the folder. It stays until then, so that no user can create another in its place.
-    if filter_mark::is_set() { folder::remove_at_restart(root.root()) } else { fs::remove_dir(root.root()) }
+    if filter_marker::is_set() { folder::remove_at_restart(root.root()) } else { fs::remove_dir(root.root()) }
 }

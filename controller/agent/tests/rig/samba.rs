@@ -4,17 +4,17 @@ use crate::{AGENT, OPS, run};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use ldap3::{LdapConn, Mod, Scope as Depth, SearchEntry};
-use passquorum_local::event::Event;
+use passquorum_local::event::ControllerEvent;
 use passquorum_local::file::LocalRules;
 use passquorum_local::fixtures::{policy, published};
-use passquorum_local::folder::{Folder, Item};
-use passquorum_local::verdict::{Request, judge};
+use passquorum_local::folder::{LocalFile, LocalFolder};
+use passquorum_local::verdict::{FilterRequest, judge};
 use passquorum_rules::breaches::short_list;
 use passquorum_rules::controller::published::{
-    BreachListId, PURPOSE, Policy, RuleSet, breaches_container, signed_bytes,
+    BreachListId, PublishedPolicy, RuleSet, SIGNATURE_PURPOSE, breaches_container, signed_bytes,
 };
 use passquorum_rules::controller::report::{self, AgentReport};
-use passquorum_rules::scope::Scope;
+use passquorum_rules::scope::PolicyScope;
 use ring::rand::SystemRandom;
 use ring::signature::{ECDSA_P256_SHA256_ASN1_SIGNING as P256, EcdsaKeyPair, KeyPair as _};
 use std::os::unix::net::UnixDatagram;
@@ -65,8 +65,8 @@ impl Rig {
         (output.status.success(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
     }
 
-    fn folder(&self) -> Folder {
-        Folder::at(self.at("folder"))
+    fn folder(&self) -> LocalFolder {
+        LocalFolder::at(self.at("folder"))
     }
 
     /// The policy and the rules that refuse the password.
@@ -74,11 +74,11 @@ impl Rig {
         let folder = self.folder();
         let mut refusal = String::new();
         judge(
-            Request { account, full_name: "", password },
+            FilterRequest { account, full_name: "", password },
             &folder,
             || LocalRules::load(&folder),
             &mut |event| {
-                let Event::Refused(refused) = event else { panic!("{event}") };
+                let ControllerEvent::Refused(refused) = event else { panic!("{event}") };
                 refusal = format!("{}: {}", refused.policy, refused.rules.join(" "));
             },
         );
@@ -130,14 +130,14 @@ impl Leader {
     }
 
     fn publish(&mut self, rules: &RuleSet, issued: u64) {
-        let sign = |text: &str| self.key.sign(&SystemRandom::new(), &signed_bytes(PURPOSE, text));
+        let sign = |text: &str| self.key.sign(&SystemRandom::new(), &signed_bytes(SIGNATURE_PURPOSE, text));
         let document = rules.document(issued, |text| sign(text).map(|signature| signature.as_ref().to_vec()));
         self.store(CONTAINER, &document.unwrap());
     }
 
     fn report(&mut self) -> AgentReport {
-        let dn = format!("{},CN=DC1,OU=Domain Controllers,{BASE}", report::RDN);
-        serde_json::from_str(&self.get(&dn, report::ATTRIBUTE)).unwrap()
+        let dn = format!("{},CN=DC1,OU=Domain Controllers,{BASE}", report::REPORT_RDN);
+        serde_json::from_str(&self.get(&dn, report::REPORT_ATTRIBUTE)).unwrap()
     }
 }
 
@@ -150,15 +150,15 @@ fn rule_set(list: &[u8]) -> RuleSet {
     let rules =
         |more: &str| serde_json::from_str(&format!(r#"[{{"Length":{{"min":2,"max":64}}}}{more}]"#)).unwrap();
     let details = r#",{"Properties":{"attributes":["OTHERtelephone"],"shortest":4}},{"Breached":{}},{"Dictionary":{"lists":["long"]}}"#;
-    let outside = Scope::Both { ous: vec![format!("ou=outside, {BASE}")], groups: Vec::new() };
+    let outside = PolicyScope::Both { ous: vec![format!("ou=outside, {BASE}")], groups: Vec::new() };
     let policies = vec![
         policy("primary", &[&people("Outer")], rules("")),
         policy("nested", &[&people("sspr-users")], rules(details)),
-        Policy { scope: outside, ..policy("ou", &[], rules("")) },
+        PublishedPolicy { scope: outside, ..policy("ou", &[], rules("")) },
         policy("users", &[&format!("CN=Users,CN=Builtin,{BASE}")], rules("")),
     ];
     let words: String = (0..9000).map(|number| format!("wört{number}\n")).collect();
-    let lists = [("long".into(), passquorum_rules::words::Words::of_lines(&words))].into();
+    let lists = [("long".into(), passquorum_rules::words::WordList::of_lines(&words))].into();
     let breaches = BreachListId::of(list).ok();
     RuleSet { realm: REALM.into(), container: CONTAINER.into(), lists, breaches, ..published(policies).rules }
 }
@@ -233,7 +233,7 @@ fn the_agent_follows_the_rules_and_the_users_of_a_real_controller() {
     leader.publish(&next, 11);
     fails_with(&rig, "not signed by this agent's realm");
     leader.store(CONTAINER, "damaged");
-    rig.folder().put(Item::Rules, b"damaged").unwrap();
+    rig.folder().put(LocalFile::Rules, b"damaged").unwrap();
     fails_with(&rig, "the rules in the directory are damaged");
     assert_eq!(leader.report().version, Some(rules.version()));
 

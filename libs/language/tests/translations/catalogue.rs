@@ -10,7 +10,7 @@ pub(crate) fn project(path: &str) -> PathBuf {
 
 /// The shipped languages without English.
 pub(crate) fn languages() -> Vec<String> {
-    let shipped: passquorum_language::Sources =
+    let shipped: passquorum_language::CatalogueSources =
         passquorum_language::catalogues!("../../sites/locales/", "/glossary.ftl");
     shipped.iter().map(|(tag, _)| (*tag).to_owned()).filter(|tag| tag != "en").collect()
 }

@@ -7,22 +7,22 @@ const ALICE: Uuid = Uuid::from_u128(1);
 const BOB: Uuid = Uuid::from_u128(2);
 const PASSWORD: &str = "Sommer-am-See-7";
 
-fn pairing(computer: u8, realm: u8) -> Pairing {
+fn pairing(computer: u8, realm: u8) -> PairingKey {
     let own = SecretKey::from_bytes([computer; 32]);
     let realm = SecretKey::from_bytes([realm; 32]);
-    Pairing::at_computer(Uuid::from_u128(computer.into()), &own, &realm.public()).unwrap()
+    PairingKey::at_computer(Uuid::from_u128(computer.into()), &own, &realm.public()).unwrap()
 }
 
-fn at(uptime: u64) -> Moment {
-    Moment { boot: Uuid::nil(), uptime, calendar: 1_000_000 + uptime }
+fn at(uptime: u64) -> ClockReading {
+    ClockReading { boot: Uuid::nil(), uptime, calendar: 1_000_000 + uptime }
 }
 
-fn restarted(uptime: u64) -> Moment {
-    Moment { boot: Uuid::max(), ..at(uptime) }
+fn restarted(uptime: u64) -> ClockReading {
+    ClockReading { boot: Uuid::max(), ..at(uptime) }
 }
 
 /// A keeper with a challenge of second 100, and the response for Alice.
-fn opened() -> (ChallengeState, Pairing, Response) {
+fn opened() -> (ChallengeState, PairingKey, ResponseCode) {
     let mut keeper = ChallengeState::default();
     let pairing = pairing(10, 20);
     let challenge = keeper.challenge(&pairing, at(100), 7).unwrap().challenge;
@@ -36,56 +36,59 @@ fn a_response_works_once_also_after_the_keeper_was_stored() {
     let mut keeper: ChallengeState = serde_json::from_str(&serde_json::to_string(&keeper).unwrap()).unwrap();
     assert_eq!(
         keeper.challenge(&pairing, at(160), 8),
-        Ok(Shown { challenge: pairing.challenge(7), seconds_left: LIFE - 60 })
+        Ok(ChallengeView { challenge: pairing.challenge(7), seconds_left: CHALLENGE_TTL_SECS - 60 })
     );
     assert_eq!(keeper.check(&pairing, at(200), ALICE, response), Ok(()));
     let redeem = |keeper: &mut ChallengeState| keeper.redeem(&pairing, at(200), ALICE, response, PASSWORD);
     assert_eq!(redeem(&mut keeper), Ok(()));
-    assert_eq!(redeem(&mut keeper), Err(Refusal::Ended { why: End::Used, tries_left: 0 }));
+    assert_eq!(redeem(&mut keeper), Err(RedeemError::Ended { why: EndReason::Used, tries_left: 0 }));
     keeper.challenge(&pairing, at(200), 8).unwrap();
-    assert_eq!(redeem(&mut keeper), Err(Refusal::Ended { why: End::Used, tries_left: 2 }));
+    assert_eq!(redeem(&mut keeper), Err(RedeemError::Ended { why: EndReason::Used, tries_left: 2 }));
 }
 
 #[test]
 fn a_response_for_another_computer_person_password_or_realm_key_is_refused() {
     let (keeper, own, right) = opened();
-    let refusal = |by: &Pairing, user, password| {
+    let refusal = |by: &PairingKey, user, password| {
         let response = by.response(own.challenge(7), user, password).unwrap();
         keeper.clone().redeem(&own, at(200), ALICE, response, PASSWORD).unwrap_err()
     };
-    assert_eq!(refusal(&pairing(11, 20), ALICE, PASSWORD), Refusal::Foreign { tries_left: 2 });
-    assert_eq!(refusal(&pairing(10, 21), ALICE, PASSWORD), Refusal::Foreign { tries_left: 2 });
-    assert_eq!(refusal(&own, BOB, PASSWORD), Refusal::Foreign { tries_left: 2 });
-    assert_eq!(refusal(&own, ALICE, "Sommer-am-See-8"), Refusal::OtherPassword { tries_left: 2 });
+    assert_eq!(refusal(&pairing(11, 20), ALICE, PASSWORD), RedeemError::WrongResponse { tries_left: 2 });
+    assert_eq!(refusal(&pairing(10, 21), ALICE, PASSWORD), RedeemError::WrongResponse { tries_left: 2 });
+    assert_eq!(refusal(&own, BOB, PASSWORD), RedeemError::WrongResponse { tries_left: 2 });
+    assert_eq!(refusal(&own, ALICE, "Sommer-am-See-8"), RedeemError::PasswordMismatch { tries_left: 2 });
     let renewed = keeper.clone().check(&pairing(10, 21), at(200), ALICE, right);
-    assert_eq!(renewed, Err(Refusal::Ended { why: End::NewKey, tries_left: 0 }));
+    assert_eq!(renewed, Err(RedeemError::Ended { why: EndReason::NewKey, tries_left: 0 }));
 }
 
 #[test]
 fn a_challenge_ends_with_its_time_with_a_restart_and_when_the_clock_is_set_back() {
     let (keeper, pairing, response) = opened();
     let check = |now| keeper.clone().check(&pairing, now, ALICE, response);
-    let ended = |why| Err(Refusal::Ended { why, tries_left: 0 });
-    assert_eq!(check(at(100 + LIFE - 1)), Ok(()));
-    assert_eq!(check(at(100 + LIFE)), ended(End::Expired));
-    assert_eq!(check(restarted(200)), ended(End::Restarted));
-    assert_eq!(check(Moment { calendar: at(200).calendar - DRIFT, ..at(200) }), Ok(()));
-    assert_eq!(check(Moment { calendar: at(200).calendar, ..at(100 + LIFE) }), ended(End::ClockSetBack));
+    let ended = |why| Err(RedeemError::Ended { why, tries_left: 0 });
+    assert_eq!(check(at(100 + CHALLENGE_TTL_SECS - 1)), Ok(()));
+    assert_eq!(check(at(100 + CHALLENGE_TTL_SECS)), ended(EndReason::Expired));
+    assert_eq!(check(restarted(200)), ended(EndReason::Restarted));
+    assert_eq!(check(ClockReading { calendar: at(200).calendar - MAX_DRIFT_SECS, ..at(200) }), Ok(()));
+    assert_eq!(
+        check(ClockReading { calendar: at(200).calendar, ..at(100 + CHALLENGE_TTL_SECS) }),
+        ended(EndReason::ClockSetBack)
+    );
 }
 
 #[test]
 fn three_wrong_tries_end_a_challenge_and_the_pause_grows_and_outlasts_a_restart() {
     let (mut keeper, pairing, response) = opened();
     let mut now = 100;
-    for pause in [60, 120, 240, 480, 960, LIFE, LIFE] {
+    for pause in [60, 120, 240, 480, 960, CHALLENGE_TTL_SECS, CHALLENGE_TTL_SECS] {
         let left = [(); 3].map(|()| keeper.check(&pairing, at(now), BOB, response).unwrap_err().tries_left());
         assert_eq!(left, [2, 1, 0]);
         assert_eq!(
             keeper.redeem(&pairing, at(now), ALICE, response, PASSWORD),
-            Err(Refusal::Ended { why: End::TooManyTries, tries_left: 0 })
+            Err(RedeemError::Ended { why: EndReason::TooManyTries, tries_left: 0 })
         );
-        assert_eq!(keeper.challenge(&pairing, at(now + 1), 0), Err(Paused(pause - 1)));
-        assert_eq!(keeper.challenge(&pairing, restarted(20), 0), Err(Paused(pause - 20)));
+        assert_eq!(keeper.challenge(&pairing, at(now + 1), 0), Err(PausedError(pause - 1)));
+        assert_eq!(keeper.challenge(&pairing, restarted(20), 0), Err(PausedError(pause - 20)));
         now += pause;
         keeper.challenge(&pairing, at(now), now.try_into().unwrap()).unwrap();
     }

@@ -3,8 +3,8 @@
 //! The script asks for a buffer, writes a list of requirements as JSON into it, a line break and the password, and then
 //! calls [`judge`].
 
-use passquorum_rules::facts::{Facts, Owner};
-use passquorum_rules::requirement::Requirement;
+use passquorum_rules::context::{AccountDetails, RuleContext};
+use passquorum_rules::requirement::PasswordRequirement;
 use passquorum_rules::words::WordLists;
 use std::cell::RefCell;
 use zeroize::Zeroizing;
@@ -32,10 +32,12 @@ pub extern "C" fn judge() -> u32 {
 
 fn meets(input: &[u8]) -> Option<bool> {
     let (requirements, password) = std::str::from_utf8(input).ok()?.split_once('\n')?;
-    let requirements: Vec<Requirement> = serde_json::from_str(requirements).ok()?;
-    let owner = Owner::default();
+    let requirements: Vec<PasswordRequirement> = serde_json::from_str(requirements).ok()?;
+    let owner = AccountDetails::default();
     let lists = WordLists::new();
-    Some(requirements.iter().all(|requirement| requirement.is_met(password, &Facts::of(&owner, &lists))))
+    Some(
+        requirements.iter().all(|requirement| requirement.is_met(password, &RuleContext::of(&owner, &lists))),
+    )
 }
 
 #[cfg(test)]

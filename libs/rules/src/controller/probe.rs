@@ -1,37 +1,37 @@
 //! The questions by which the leader finds out whether a controller enforces the rules.
 //!
-//! The leader asks the controller to validate a password for [`ACCOUNT`] (`SamrValidatePassword`), which sets nothing.
+//! The leader asks the controller to validate a password for [`PROBE_ACCOUNT`] (`SamrValidatePassword`), which sets nothing.
 //! Each of these passwords meets the usual rules of a domain, so a refusal can only come from our filter. The filter
 //! loads its rules as for any user, and fails open or closed as for any user. Only then does it answer the question.
 
-use super::published::Version;
+use super::published::RulesVersion;
 
 /// The account in the leader's questions. No account can have this name, so no user escapes the rules by it.
-pub const ACCOUNT: &str = "passquorum?probe";
+pub const PROBE_ACCOUNT: &str = "passquorum?probe";
 
 /// Makes each password long and complex enough for the domain's own rules.
-const PADDING: &str = "Zq7-Xv4_Kw9.Jh2-Yg8_Bn5.Tc3-Rm6_Ld1.Fs0-Wp7_Hx4.";
+const PASSWORD_PADDING: &str = "Zq7-Xv4_Kw9.Jh2-Yg8_Bn5.Tc3-Rm6_Ld1.Fs0-Wp7_Hx4.";
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Question {
+pub enum ProbeKind {
     /// A filter with usable rules accepts this.
     Acceptable,
     /// A filter with usable rules refuses this.
     Unacceptable,
     /// The filter accepts this only if its rules have this version.
-    HasVersion(Version),
+    HasVersion(RulesVersion),
     /// The filter accepts this only if its agent runs.
     AgentRuns,
 }
 
-impl Question {
+impl ProbeKind {
     #[must_use]
     pub fn password(&self) -> String {
         match self {
-            Self::Acceptable => format!("{PADDING}accept"),
-            Self::Unacceptable => format!("{PADDING}refuse"),
-            Self::HasVersion(version) => format!("{PADDING}{version}"),
-            Self::AgentRuns => format!("{PADDING}agent"),
+            Self::Acceptable => format!("{PASSWORD_PADDING}accept"),
+            Self::Unacceptable => format!("{PASSWORD_PADDING}refuse"),
+            Self::HasVersion(version) => format!("{PASSWORD_PADDING}{version}"),
+            Self::AgentRuns => format!("{PASSWORD_PADDING}agent"),
         }
     }
 }
@@ -39,14 +39,14 @@ impl Question {
 /// Whether a validation is one of the questions. Windows passes no account name to a filter when it only validates a password.
 #[must_use]
 pub fn is_question(account: &str, password: &str) -> bool {
-    account == ACCOUNT || account.is_empty() && password.starts_with(PADDING)
+    account == PROBE_ACCOUNT || account.is_empty() && password.starts_with(PASSWORD_PADDING)
 }
 
-/// Whether a filter with usable rules of this version accepts a password for [`ACCOUNT`].
-pub fn accepts(password: &str, version: &Version, agent_runs: impl FnOnce() -> bool) -> bool {
-    password == Question::Acceptable.password()
-        || password == Question::HasVersion(version.clone()).password()
-        || password == Question::AgentRuns.password() && agent_runs()
+/// Whether a filter with usable rules of this version accepts a password for [`PROBE_ACCOUNT`].
+pub fn accepts(password: &str, version: &RulesVersion, agent_runs: impl FnOnce() -> bool) -> bool {
+    password == ProbeKind::Acceptable.password()
+        || password == ProbeKind::HasVersion(version.clone()).password()
+        || password == ProbeKind::AgentRuns.password() && agent_runs()
 }
 
 #[cfg(test)]
@@ -55,12 +55,12 @@ mod tests {
 
     #[test]
     fn each_answer_says_one_thing_about_the_controller() {
-        let version = |text: &str| serde_json::from_value::<Version>(text.into()).unwrap();
+        let version = |text: &str| serde_json::from_value::<RulesVersion>(text.into()).unwrap();
         let questions = [
-            Question::Acceptable,
-            Question::Unacceptable,
-            Question::HasVersion(version("new")),
-            Question::AgentRuns,
+            ProbeKind::Acceptable,
+            ProbeKind::Unacceptable,
+            ProbeKind::HasVersion(version("new")),
+            ProbeKind::AgentRuns,
         ];
         let answers = |has: &str, runs| {
             questions.each_ref().map(|question| accepts(&question.password(), &version(has), || runs))

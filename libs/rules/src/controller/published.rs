@@ -5,7 +5,7 @@
 //! cannot be brought back.
 
 use crate::rule::Rule;
-use crate::scope::Scope;
+use crate::scope::PolicyScope;
 use crate::words::WordLists;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -13,10 +13,10 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::{fmt, io};
 
-const FORMAT: &str = "pq-rules-1";
+const FORMAT_TAG: &str = "pq-rules-1";
 
 /// The purpose under which the realm's authority signs these documents.
-pub const PURPOSE: &str = "password rules";
+pub const SIGNATURE_PURPOSE: &str = "password rules";
 
 /// Everything that a controller needs to judge the passwords of its domain.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,9 +26,9 @@ pub struct RuleSet {
     pub realm: String,
     /// The object that holds the document, so that it is of no use in another place.
     pub container: String,
-    pub on_failure: OnFailure,
-    /// In order: [`crate::scope::Choice`] picks among them.
-    pub policies: Vec<Policy>,
+    pub on_failure: FailureMode,
+    /// In order: [`crate::scope::SelectedPolicies`] picks among them.
+    pub policies: Vec<PublishedPolicy>,
     /// The lists that the rules name.
     pub lists: WordLists,
     /// The list of breached passwords, if a rule needs it.
@@ -38,18 +38,18 @@ pub struct RuleSet {
 /// A password policy with those of its rules that hold everywhere.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Policy {
+pub struct PublishedPolicy {
     pub name: String,
     /// Whether it only records what it would refuse.
     pub shadow: bool,
-    pub scope: Scope,
+    pub scope: PolicyScope,
     pub rules: Vec<Rule>,
 }
 
 /// What a controller does while it cannot use its rules.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum OnFailure {
+pub enum FailureMode {
     /// It accepts what the domain's own rules accept.
     #[default]
     Open,
@@ -68,7 +68,7 @@ pub struct BreachListId {
 
 impl BreachListId {
     /// The largest list that travels through the directory: about 1.3 million passwords.
-    pub const MOST_IN_DIRECTORY: u64 = 4 << 20;
+    pub const MAX_DIRECTORY_BYTES: u64 = 4 << 20;
 
     /// Reads a list to its end.
     pub fn of(mut list: impl io::Read) -> io::Result<Self> {
@@ -80,7 +80,7 @@ impl BreachListId {
     /// Whether the list is in the directory, in base64, in the object [`breaches_container`].
     #[must_use]
     pub fn is_in_directory(&self) -> bool {
-        self.bytes <= Self::MOST_IN_DIRECTORY
+        self.bytes <= Self::MAX_DIRECTORY_BYTES
     }
 }
 
@@ -93,15 +93,15 @@ pub fn breaches_container(container: &str) -> String {
 /// Names the content of a rule set. Controllers with the same version have the same rules.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Version(String);
+pub struct RulesVersion(String);
 
-impl Version {
+impl RulesVersion {
     fn of(json: &str) -> Self {
         Self(format!("{:.12x}", Sha256::digest(json)))
     }
 }
 
-impl fmt::Display for Version {
+impl fmt::Display for RulesVersion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
@@ -109,16 +109,16 @@ impl fmt::Display for Version {
 
 /// A document whose signature was made or verified.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Published {
+pub struct PublishedRules {
     /// Milliseconds since 1970, by the leader's clock.
     pub issued: u64,
-    pub version: Version,
+    pub version: RulesVersion,
     pub rules: RuleSet,
 }
 
 /// Why a document is not taken.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum Untrusted {
+pub enum VerifyRulesError {
     #[error(
         "the rules in the directory are damaged, or of a newer release; the leader writes damaged rules again"
     )]
@@ -138,11 +138,11 @@ impl RuleSet {
     }
 
     #[must_use]
-    pub fn version(&self) -> Version {
-        Version::of(&self.json())
+    pub fn version(&self) -> RulesVersion {
+        RulesVersion::of(&self.json())
     }
 
-    /// Writes the document. `sign` signs a text for [`PURPOSE`].
+    /// Writes the document. `sign` signs a text for [`SIGNATURE_PURPOSE`].
     pub fn document<E>(
         &self,
         issued: u64,
@@ -150,7 +150,7 @@ impl RuleSet {
     ) -> Result<String, E> {
         let json = self.json();
         let signature = STANDARD.encode(sign(&signed_text(issued, &json))?);
-        Ok(format!("{FORMAT} {issued} {signature}\n{json}"))
+        Ok(format!("{FORMAT_TAG} {issued} {signature}\n{json}"))
     }
 }
 
@@ -158,21 +158,24 @@ fn signed_text(issued: u64, json: &str) -> String {
     format!("{issued}\n{json}")
 }
 
-impl Published {
-    /// Reads a document. `is_signed` gets the signed text and its signature for [`PURPOSE`]. The JSON is parsed only
+impl PublishedRules {
+    /// Reads a document. `is_signed` gets the signed text and its signature for [`SIGNATURE_PURPOSE`]. The JSON is parsed only
     /// after that.
-    pub fn read(document: &[u8], is_signed: impl FnOnce(&str, &[u8]) -> bool) -> Result<Self, Untrusted> {
+    pub fn read(
+        document: &[u8],
+        is_signed: impl FnOnce(&str, &[u8]) -> bool,
+    ) -> Result<Self, VerifyRulesError> {
         let parts = || {
             let (head, json) = std::str::from_utf8(document).ok()?.split_once('\n')?;
-            let (issued, signature) = head.strip_prefix(FORMAT)?.strip_prefix(' ')?.split_once(' ')?;
+            let (issued, signature) = head.strip_prefix(FORMAT_TAG)?.strip_prefix(' ')?.split_once(' ')?;
             Some((issued.parse().ok()?, STANDARD.decode(signature).ok()?, json))
         };
-        let (issued, signature, json) = parts().ok_or(Untrusted::Damaged)?;
+        let (issued, signature, json) = parts().ok_or(VerifyRulesError::Damaged)?;
         if !is_signed(&signed_text(issued, json), &signature) {
-            return Err(Untrusted::Signature);
+            return Err(VerifyRulesError::Signature);
         }
-        let rules = serde_json::from_str(json).map_err(|error| Untrusted::Newer(error.to_string()))?;
-        Ok(Self { issued, version: Version::of(json), rules })
+        let rules = serde_json::from_str(json).map_err(|error| VerifyRulesError::Newer(error.to_string()))?;
+        Ok(Self { issued, version: RulesVersion::of(json), rules })
     }
 }
 
@@ -190,16 +193,16 @@ mod tests {
     use proptest::prelude::*;
 
     fn rule_set() -> RuleSet {
-        let policy = Policy {
+        let policy = PublishedPolicy {
             name: "Staff".into(),
             shadow: false,
-            scope: Scope::Both { ous: vec!["OU=People,DC=x".into()], groups: Vec::new() },
+            scope: PolicyScope::Both { ous: vec!["OU=People,DC=x".into()], groups: Vec::new() },
             rules: vec![Rule::Length(LengthRule { min: 12, max: 64 })],
         };
         let realm = "r".into();
         let container = "CN=rules,DC=x".into();
         let lists = WordLists::new();
-        let on_failure = OnFailure::Open;
+        let on_failure = FailureMode::Open;
         RuleSet { realm, container, on_failure, policies: vec![policy], lists, breaches: None }
     }
 
@@ -207,8 +210,8 @@ mod tests {
         rule_set().document(7, |text| Ok::<_, ()>(Sha256::digest(text).to_vec())).unwrap()
     }
 
-    fn read(document: &[u8]) -> Result<Published, Untrusted> {
-        Published::read(document, |text, signature| Sha256::digest(text).to_vec() == signature)
+    fn read(document: &[u8]) -> Result<PublishedRules, VerifyRulesError> {
+        PublishedRules::read(document, |text, signature| Sha256::digest(text).to_vec() == signature)
     }
 
     #[test]
@@ -222,11 +225,11 @@ mod tests {
 
     #[test]
     fn the_signature_covers_the_rules_and_their_time() {
-        let published = Published { issued: 7, version: rule_set().version(), rules: rule_set() };
+        let published = PublishedRules { issued: 7, version: rule_set().version(), rules: rule_set() };
         assert_eq!(published.version.to_string().len(), 12);
         assert_eq!(read(document().as_bytes()), Ok(published));
         for (old, new) in [(" 7 ", " 8 "), ("\"min\":12", "\"min\":1")] {
-            assert_eq!(read(document().replace(old, new).as_bytes()), Err(Untrusted::Signature));
+            assert_eq!(read(document().replace(old, new).as_bytes()), Err(VerifyRulesError::Signature));
         }
     }
 

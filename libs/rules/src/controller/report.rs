@@ -2,16 +2,16 @@
 //!
 //! Each write is replicated to all controllers. So the agent writes only when the report changes, and once an hour.
 
-use super::published::Version;
+use super::published::RulesVersion;
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 
 /// The first part of the object's name. The object is a `serviceConnectionPoint`.
-pub const RDN: &str = "CN=passquorum-agent";
+pub const REPORT_RDN: &str = "CN=passquorum-agent";
 /// The attribute with the report.
-pub const ATTRIBUTE: &str = "serviceBindingInformation";
+pub const REPORT_ATTRIBUTE: &str = "serviceBindingInformation";
 /// The longest time between two reports of an agent that runs.
-pub const EVERY: Duration = Duration::from_hours(1);
+pub const REPORT_INTERVAL: Duration = Duration::from_hours(1);
 
 /// Unknown fields are ignored, since agents and nodes are upgraded at different times.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -25,7 +25,7 @@ pub struct AgentReport {
     /// The directory does not tell: a Samba controller that has joined a domain names no operating system.
     pub is_samba: bool,
     /// The rules in the controller's file.
-    pub version: Option<Version>,
+    pub version: Option<RulesVersion>,
     /// Whether the controller calls the filter, as far as the agent can see.
     pub filter_is_active: Option<bool>,
     /// What an administrator should mend, each in a sentence with its remedy.

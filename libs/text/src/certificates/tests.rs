@@ -23,8 +23,8 @@ impl Issued {
         Self { site: site.der().to_vec(), authority: issuer.der().to_vec(), key }
     }
 
-    fn both(&self) -> Certificates {
-        Certificates { der: vec![self.site.clone(), self.authority.clone()], had_key: false }
+    fn both(&self) -> CertificateFile {
+        CertificateFile { der: vec![self.site.clone(), self.authority.clone()], had_key: false }
     }
 }
 
@@ -52,7 +52,7 @@ fn the_same_certificates_are_read_from_every_form_of_a_file() {
     let pem = both.to_pem();
     let chain = signed_data(&[&issued.site, &issued.authority]);
     let armoured = |label: &str, der: &[u8]| {
-        let body = LENIENT.encode(der);
+        let body = LENIENT_BASE64.encode(der);
         format!("-----BEGIN {label}-----\n{body}\n-----END {label}-----\n")
     };
     let indefinite = {
@@ -75,9 +75,9 @@ fn the_same_certificates_are_read_from_every_form_of_a_file() {
         ("PKCS#7", chain.clone()),
         ("PKCS#7 without lengths", indefinite),
         ("PKCS#7 in PEM", armoured("PKCS7", &chain).into_bytes()),
-        ("without marks", LENIENT.encode(&chain).into_bytes()),
+        ("without marks", LENIENT_BASE64.encode(&chain).into_bytes()),
     ] {
-        assert_eq!(Certificates::read(&bytes).as_ref(), Ok(&both), "{form}");
+        assert_eq!(CertificateFile::read(&bytes).as_ref(), Ok(&both), "{form}");
     }
 }
 
@@ -88,7 +88,7 @@ fn a_private_key_is_left_out_in_every_form() {
     let key = issued.key.serialize_pem();
     let der = [issued.site.clone(), issued.key.serialize_der(), issued.authority.clone()].concat();
     for bytes in [format!("{pem}{key}").into_bytes(), format!("{}{pem}", key.trim()).into_bytes(), der] {
-        let read = Certificates::read(&bytes).unwrap();
+        let read = CertificateFile::read(&bytes).unwrap();
         assert!(read.had_key);
         assert_eq!(read.to_pem(), pem);
     }
@@ -103,7 +103,7 @@ fn what_is_no_certificate_in_a_chain_is_left_out() {
     let issued = Issued::new();
     let mut set = issued.authority.clone();
     set[0] = 0x31;
-    let read = Certificates::read(&signed_data(&[&issued.site, &set])).unwrap();
+    let read = CertificateFile::read(&signed_data(&[&issued.site, &set])).unwrap();
     assert_eq!(read.der, [issued.site]);
 }
 
@@ -112,25 +112,25 @@ fn a_file_without_an_intact_certificate_is_refused_with_the_cause() {
     let issued = Issued::new();
     let pem = issued.both().to_pem();
     let key = issued.key.serialize_pem();
-    let second = pem[..pem.rfind(BEGIN).unwrap()].matches('\n').count() + 1;
+    let second = pem[..pem.rfind(PEM_BEGIN).unwrap()].matches('\n').count() + 1;
     let store = value(0x30, &[value(2, &[3]), value(0x30, &[]), value(0x30, &[])].concat());
     for (bytes, why) in [
-        (&pem.as_bytes()[..300], NoCertificate::Damaged { line: 1 }),
-        (&pem.as_bytes()[..pem.len() - 100], NoCertificate::Damaged { line: second }),
-        (pem.replacen("\nMI", "\nM", 1).as_bytes(), NoCertificate::Damaged { line: 1 }),
-        (&issued.site[..200], NoCertificate::CutOff),
-        (key.as_bytes(), NoCertificate::Other("a private key")),
-        (&issued.key.serialize_der(), NoCertificate::Other("a private key")),
-        (b"", NoCertificate::None),
-        (b"passwords and such", NoCertificate::None),
-        (&store, NoCertificate::KeyStore),
-        (b"PK\x03\x04", NoCertificate::NotText(NotText::Packed("ZIP (or Excel)"))),
+        (&pem.as_bytes()[..300], ParseCertificateError::Damaged { line: 1 }),
+        (&pem.as_bytes()[..pem.len() - 100], ParseCertificateError::Damaged { line: second }),
+        (pem.replacen("\nMI", "\nM", 1).as_bytes(), ParseCertificateError::Damaged { line: 1 }),
+        (&issued.site[..200], ParseCertificateError::Truncated),
+        (key.as_bytes(), ParseCertificateError::Other("a private key")),
+        (&issued.key.serialize_der(), ParseCertificateError::Other("a private key")),
+        (b"", ParseCertificateError::None),
+        (b"passwords and such", ParseCertificateError::None),
+        (&store, ParseCertificateError::KeyStore),
+        (b"PK\x03\x04", ParseCertificateError::NotText(DecodeTextError::Archive("ZIP (or Excel)"))),
     ] {
-        assert_eq!(Certificates::read(bytes), Err(why));
+        assert_eq!(CertificateFile::read(bytes), Err(why));
     }
     let request = CertificateParams::default().serialize_request(&issued.key).unwrap().pem().unwrap();
-    let why = Certificates::read(request.as_bytes()).unwrap_err();
-    assert_eq!(why, NoCertificate::Other("a request for a certificate"));
+    let why = CertificateFile::read(request.as_bytes()).unwrap_err();
+    assert_eq!(why, ParseCertificateError::Other("a request for a certificate"));
 }
 
 #[test]
@@ -160,7 +160,7 @@ fn a_chain_begins_with_the_certificate_of_the_key_in_whatever_order_it_was_saved
     let above = &issued.authority;
     let foreign = &other.site;
     for order in [[site, above, foreign], [above, site, foreign], [foreign, above, site]] {
-        let saved = Certificates { der: order.map(Clone::clone).to_vec(), had_key: false };
+        let saved = CertificateFile { der: order.map(Clone::clone).to_vec(), had_key: false };
         assert_eq!(saved.clone().chain_of(&own), [site.clone(), above.clone(), foreign.clone()]);
         assert_eq!(saved.clone().chain_of(b"another"), saved.der);
     }
@@ -182,12 +182,12 @@ proptest! {
         bytes in proptest::collection::vec(any::<u8>(), 0..60),
         place in 0_usize..400,
     ) {
-        let _ = Certificates::read(&bytes);
-        let _ = Certificates::read(&[&[0x30, 0x80], bytes.as_slice()].concat());
+        let _ = CertificateFile::read(&bytes);
+        let _ = CertificateFile::read(&[&[0x30, 0x80], bytes.as_slice()].concat());
         let mut der = signed_data(&[&Issued::new().site]);
         let place = place.min(der.len());
         der.splice(place..place, bytes);
-        let _ = Certificates::read(&der);
+        let _ = CertificateFile::read(&der);
     }
 
     #[test]

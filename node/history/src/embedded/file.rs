@@ -1,8 +1,8 @@
 //! The file of the embedded store: opening it, raising its format, and setting it aside when it is damaged.
 
-use crate::keys::Keys;
+use crate::keys::HistoryKeys;
 use crate::row::unsigned;
-use crate::store::{FORMAT, other_format};
+use crate::store::{SCHEMA_VERSION, other_format};
 use passquorum_domain::ports::history::HistoryError;
 use rusqlite::{Connection, ErrorCode};
 use std::fs::{self, DirBuilder, OpenOptions};
@@ -13,12 +13,12 @@ use std::time::{Duration, UNIX_EPOCH};
 
 /// A commit does not wait for the disk, so that it does not delay Raft's writes. What a power cut takes is filled again.
 /// The file shrinks when entries expire; SQLite takes that setting only before all others.
-const SETTINGS: &str = "PRAGMA auto_vacuum = FULL; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA secure_delete = ON;
+const CONNECTION_PRAGMAS: &str = "PRAGMA auto_vacuum = FULL; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA secure_delete = ON;
     PRAGMA cache_size = -2048; PRAGMA temp_store = MEMORY; PRAGMA journal_size_limit = 8388608";
 
 /// The format whose index has the entries in the order of their numbers. In the order of their hashes, each new entry writes a page
 /// of its own.
-const INDEXED_BY_NUMBER: i64 = 2;
+const SEQ_INDEX_FORMAT: i64 = 2;
 
 pub(super) enum SqliteError {
     /// The file can never be used again.
@@ -47,7 +47,7 @@ impl From<HistoryError> for SqliteError {
     }
 }
 
-pub(super) fn open(path: &Path, keys: &Keys) -> Result<Connection, SqliteError> {
+pub(super) fn open(path: &Path, keys: &HistoryKeys) -> Result<Connection, SqliteError> {
     let realm = keys.realm_mark()?;
     if let Some(folder) = path.parent() {
         DirBuilder::new().recursive(true).mode(0o700).create(folder)?;
@@ -59,23 +59,23 @@ pub(super) fn open(path: &Path, keys: &Keys) -> Result<Connection, SqliteError> 
     prepare(Connection::open(path)?, &realm)
 }
 
-pub(super) fn in_memory(keys: &Keys) -> Result<Connection, SqliteError> {
+pub(super) fn in_memory(keys: &HistoryKeys) -> Result<Connection, SqliteError> {
     prepare(Connection::open_in_memory()?, &keys.realm_mark()?)
 }
 
 fn prepare(mut connection: Connection, realm: &[u8]) -> Result<Connection, SqliteError> {
-    connection.execute_batch(SETTINGS)?;
+    connection.execute_batch(CONNECTION_PRAGMAS)?;
     match connection.query_row("PRAGMA user_version", [], |row| row.get(0))? {
         0 => {
             let change = connection.transaction()?;
             change.execute_batch(include_str!("schema.sql"))?;
             change.execute("INSERT INTO store (realm) VALUES (?1)", [realm])?;
-            change.pragma_update(None, "user_version", FORMAT)?;
+            change.pragma_update(None, "user_version", SCHEMA_VERSION)?;
             change.commit()?;
             return Ok(connection);
         }
-        FORMAT | INDEXED_BY_NUMBER => {}
-        other => return Err(SqliteError::Other(other_format(other, INDEXED_BY_NUMBER))),
+        SCHEMA_VERSION | SEQ_INDEX_FORMAT => {}
+        other => return Err(SqliteError::Other(other_format(other, SEQ_INDEX_FORMAT))),
     }
     if !connection.prepare("SELECT 1 FROM store WHERE realm = ?1")?.exists([realm])? {
         return Err(SqliteError::Damaged("it belongs to another realm".to_owned()));
@@ -92,7 +92,7 @@ pub(super) fn raise_format(connection: &Connection) -> Result<(), SqliteError> {
         change.execute_batch(
             "DROP INDEX entries_hash; CREATE UNIQUE INDEX entries_seq ON entries (seq, hash)",
         )?;
-        change.pragma_update(None, "user_version", INDEXED_BY_NUMBER)?;
+        change.pragma_update(None, "user_version", SEQ_INDEX_FORMAT)?;
         change.commit()?;
     }
     Ok(())

@@ -1,12 +1,12 @@
 //! The SQL of the embedded store. All of it blocks.
 
 use super::file::{self, SqliteError};
-use crate::keys::{Cipher, Keys};
-use crate::row::{DAY, FORKS, Head, Row, millis, signed, unsigned};
-use crate::store::EXPIRED_AT_ONCE;
-use passquorum_domain::planted::{self, Plant};
-use passquorum_domain::ports::history::{CountedUser, Selection};
-use passquorum_domain::ports::history_admin::{ChainFindingKind, Extent};
+use crate::keys::{HistoryCipher, HistoryKeys};
+use crate::row::{EntryRow, FORK_EVENTS, MILLIS_PER_DAY, StoreHead, millis, signed, unsigned};
+use crate::store::EXPIRY_BATCH_SIZE;
+use passquorum_domain::planted::{self, PlantedBug};
+use passquorum_domain::ports::history::{CensusUser, HistoryFilter};
+use passquorum_domain::ports::history_admin::{ChainFindingKind, StoreExtent};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use rusqlite::{Connection, OptionalExtension as _, Params, params};
@@ -14,23 +14,23 @@ use std::path::Path;
 
 type Result<T> = std::result::Result<T, SqliteError>;
 
-const COLUMNS: &str = "place, seq, time, event, outcome, actor, actor_id, subject, text, note, previous, hash, note_digest, seal";
+const ENTRY_COLUMNS: &str = "place, seq, time, event, outcome, actor, actor_id, subject, text, note, previous, hash, note_digest, seal";
 
-pub(super) struct Tables<'a> {
+pub(super) struct SqliteTables<'a> {
     pub(super) connection: &'a Connection,
-    pub(super) keys: &'a Keys,
+    pub(super) keys: &'a HistoryKeys,
     /// None for a store in memory.
     pub(super) path: Option<&'a Path>,
 }
 
-fn row(found: &rusqlite::Row<'_>, cipher: &Cipher<'_>) -> rusqlite::Result<Row> {
+fn row(found: &rusqlite::Row<'_>, cipher: &HistoryCipher<'_>) -> rusqlite::Result<EntryRow> {
     let hash: Vec<u8> = found.get(11)?;
     // A note that does not open was changed. What stands in for it does not match the digest.
     let open = |stored: Vec<u8>| {
         let clear = cipher.decrypt(&hash, &stored).and_then(|clear| String::from_utf8(clear).ok());
         clear.unwrap_or_else(|| "(unreadable)".to_owned())
     };
-    Ok(Row {
+    Ok(EntryRow {
         place: found.get(0)?,
         seq: found.get(1)?,
         at: found.get(2)?,
@@ -48,10 +48,11 @@ fn row(found: &rusqlite::Row<'_>, cipher: &Cipher<'_>) -> rusqlite::Result<Row> 
     })
 }
 
-impl Tables<'_> {
-    fn select(&self, rest: &str, values: impl Params) -> Result<Vec<Row>> {
+impl SqliteTables<'_> {
+    fn select(&self, rest: &str, values: impl Params) -> Result<Vec<EntryRow>> {
         let cipher = self.keys.cipher()?;
-        let mut query = self.connection.prepare_cached(&format!("SELECT {COLUMNS} FROM entries {rest}"))?;
+        let mut query =
+            self.connection.prepare_cached(&format!("SELECT {ENTRY_COLUMNS} FROM entries {rest}"))?;
         let rows = query.query_map(values, |found| row(found, &cipher))?;
         Ok(rows.collect::<rusqlite::Result<_>>()?)
     }
@@ -66,30 +67,31 @@ impl Tables<'_> {
         Ok(self.connection.prepare_cached(statement)?.execute(values)? as u64)
     }
 
-    pub(super) fn last(&self) -> Result<Option<Row>> {
+    pub(super) fn last(&self) -> Result<Option<EntryRow>> {
         Ok(self.select("ORDER BY place DESC LIMIT 1", [])?.pop())
     }
 
-    pub(super) fn append(&self, after: Option<&Head>, rows: &[Row]) -> Result<u64> {
+    pub(super) fn append(&self, after: Option<&StoreHead>, rows: &[EntryRow]) -> Result<u64> {
         let change = self.connection.unchecked_transaction()?;
         let last = self.last()?;
-        if last.as_ref().map(Row::head).as_ref() != after {
+        if last.as_ref().map(EntryRow::head).as_ref() != after {
             return Ok(0);
         }
         if let (None, Some(first)) = (&last, rows.first()) {
-            let mark = self.keys.start_mark(ChainFindingKind::Begun, &first.previous)?;
+            let mark = self.keys.start_mark(ChainFindingKind::Started, &first.previous)?;
             self.execute("UPDATE store SET start = ?1 WHERE start IS NULL", [mark])?;
         }
         let cipher = self.keys.cipher()?;
         let end = last.map_or(0, |last| last.place);
         let mut insert = self.connection.prepare_cached(&format!(
-            "INSERT INTO entries ({COLUMNS}) VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)
+            "INSERT INTO entries ({ENTRY_COLUMNS}) VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)
              ON CONFLICT DO NOTHING"
         ))?;
         let mut taken = 0;
         let mut erased_at = None;
         for row in rows {
-            let Row { seq, at, event, outcome, actor, actor_id, subject, text, previous, hash, .. } = row;
+            let EntryRow { seq, at, event, outcome, actor, actor_id, subject, text, previous, hash, .. } =
+                row;
             let note = row.note.as_ref().map(|note| cipher.encrypt(hash, note.as_bytes())).transpose()?;
             let digest = &row.note_digest;
             let seal = &row.seal;
@@ -98,7 +100,8 @@ impl Tables<'_> {
             ];
             let added = insert.execute(values)? as u64;
             taken += added;
-            if let Some(subject) = row.erases().filter(|_| added > 0 && !planted::on(Plant::KeepErasedNotes))
+            if let Some(subject) =
+                row.erases().filter(|_| added > 0 && !planted::on(PlantedBug::KeepErasedNotes))
             {
                 self.execute(
                     "UPDATE entries SET note = NULL WHERE subject = ?1 OR actor_id = ?1",
@@ -111,7 +114,7 @@ impl Tables<'_> {
         self.execute(
             "INSERT INTO days SELECT time / ?2, min(place), max(place) FROM entries WHERE place > ?1 GROUP BY 1
              ON CONFLICT (day) DO UPDATE SET last_place = excluded.last_place",
-            [end, DAY],
+            [end, MILLIS_PER_DAY],
         )?;
         change.commit()?;
         if let Some((at, path)) = erased_at.zip(self.path) {
@@ -121,21 +124,21 @@ impl Tables<'_> {
         Ok(taken)
     }
 
-    pub(super) fn rows(&self, after: i64, most: usize) -> Result<Vec<Row>> {
+    pub(super) fn rows(&self, after: i64, most: usize) -> Result<Vec<EntryRow>> {
         self.select("WHERE place > ?1 ORDER BY place LIMIT ?2", [after, signed(most)])
     }
 
-    pub(super) fn following(&self, head: Option<&Head>, most: usize) -> Result<Vec<Row>> {
+    pub(super) fn following(&self, head: Option<&StoreHead>, most: usize) -> Result<Vec<EntryRow>> {
         let Some(head) = head else { return self.rows(0, most) };
         let earliest = head.earliest_successor();
-        let [restore, recover] = FORKS;
+        let [restore, recover] = FORK_EVENTS;
         let same = params![signed(head.seq), head.hash];
         let after = match self.number("SELECT place FROM entries WHERE seq = ?1 AND hash = ?2", same)? {
             Some(place) => Some(place),
             None => self.number(
                 "SELECT place - 1 FROM entries WHERE place >= (SELECT min(first_place) FROM days WHERE day >= ?1)
                  AND (seq > ?2 AND time > ?3 OR event IN (?4, ?5) AND time > ?6) ORDER BY place LIMIT 1",
-                params![earliest / DAY, signed(head.seq), earliest, restore, recover, millis(head.at)],
+                params![earliest / MILLIS_PER_DAY, signed(head.seq), earliest, restore, recover, millis(head.at)],
             )?,
         };
         after.map_or_else(|| Ok(Vec::new()), |after| self.rows(after, most))
@@ -145,10 +148,10 @@ impl Tables<'_> {
         Ok(self.connection.query_row("SELECT start FROM store", [], |row| row.get(0))?)
     }
 
-    pub(super) fn read(&self, selection: &Selection, before: i64, most: usize) -> Result<Vec<Row>> {
+    pub(super) fn read(&self, selection: &HistoryFilter, before: i64, most: usize) -> Result<Vec<EntryRow>> {
         let from = millis(selection.from);
         let until = millis(selection.until);
-        let days = [from / DAY, until / DAY];
+        let days = [from / MILLIS_PER_DAY, until / MILLIS_PER_DAY];
         let first = self.number("SELECT min(first_place) FROM days WHERE day BETWEEN ?1 AND ?2", days)?;
         let last = self.number("SELECT max(last_place) FROM days WHERE day BETWEEN ?1 AND ?2", days)?;
         let Some((first, last)) = first.zip(last) else { return Ok(Vec::new()) };
@@ -169,7 +172,7 @@ impl Tables<'_> {
         self.select(&rest, params![first, last, from, until, events, person, signed(most)])
     }
 
-    pub(super) fn keep_users(&self, users: &[CountedUser]) -> Result<()> {
+    pub(super) fn keep_users(&self, users: &[CensusUser]) -> Result<()> {
         let change = self.connection.unchecked_transaction()?;
         let cipher = self.keys.cipher()?;
         for user in users {
@@ -186,7 +189,7 @@ impl Tables<'_> {
     }
 
     /// A user who does not open is left out, and the next census replaces the row.
-    pub(super) fn users(&self, rest: &str, values: impl Params) -> Result<Vec<CountedUser>> {
+    pub(super) fn users(&self, rest: &str, values: impl Params) -> Result<Vec<CensusUser>> {
         let cipher = self.keys.cipher()?;
         let mut query = self.connection.prepare_cached(&format!("SELECT subject, user FROM users {rest}"))?;
         let users = query.query_map(values, |row| {
@@ -206,7 +209,7 @@ impl Tables<'_> {
         let last = self.select(
             "WHERE place < (SELECT place FROM entries WHERE time >= ?1 OR place = (SELECT max(place) FROM entries)
              OR place >= (SELECT min(place) FROM entries) + ?2 ORDER BY place LIMIT 1) ORDER BY place DESC LIMIT 1",
-            [before, EXPIRED_AT_ONCE],
+            [before, EXPIRY_BATCH_SIZE],
         )?;
         let mut removed = 0;
         if let Some(last) = last.first() {
@@ -218,12 +221,12 @@ impl Tables<'_> {
         Ok(removed)
     }
 
-    pub(super) fn extent(&self) -> Result<Extent> {
-        Ok(Extent {
+    pub(super) fn extent(&self) -> Result<StoreExtent> {
+        Ok(StoreExtent {
             entries: self.number("SELECT count(*) FROM entries", [])?.map_or(0, unsigned),
             users: self.number("SELECT count(*) FROM users", [])?.map_or(0, unsigned),
-            first: self.rows(0, 1)?.first().map(Row::mark),
-            last: self.last()?.as_ref().map(Row::mark),
+            first: self.rows(0, 1)?.first().map(EntryRow::mark),
+            last: self.last()?.as_ref().map(EntryRow::mark),
         })
     }
 }

@@ -1,11 +1,11 @@
 //! One connection to a PostgreSQL server. It creates the tables if they are missing.
 
-use crate::keys::Keys;
-use crate::store::{FORMAT, other_format};
+use crate::keys::HistoryKeys;
+use crate::store::{SCHEMA_VERSION, other_format};
 use passquorum_domain::config::HistoryDatabase;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::ports::history::HistoryError;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use rustls::{ClientConfig, RootCertStore};
 use std::error::Error as _;
 use std::sync::Arc;
@@ -15,14 +15,15 @@ use tokio_postgres::config::SslMode;
 use tokio_postgres::{Client, Config};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
-const CONNECT: Duration = Duration::from_secs(5);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// All work is within a transaction and leaves nothing in the session, since a pooler may give each transaction another one. The server ends
 /// the transaction of a node that has died, so that the next leader can write.
-pub(super) const BEGIN: &str = "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL statement_timeout = '40s';
+pub(super) const BEGIN_SQL: &str =
+    "BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL statement_timeout = '40s';
     SET LOCAL idle_in_transaction_session_timeout = '15s'";
 
 /// A database, and what it takes to connect to it.
-pub struct Server {
+pub struct PostgresConnector {
     pub database: HistoryDatabase,
     /// The authorities that may sign the server's certificate.
     pub trusted: RootCertStore,
@@ -55,25 +56,25 @@ fn trouble(why: impl ToString) -> PostgresError {
 }
 
 /// Dropping it closes the connection, and the server rolls back.
-pub(super) struct Session {
+pub(super) struct PostgresSession {
     pub(super) client: Client,
     traffic: JoinHandle<()>,
 }
 
-impl Drop for Session {
+impl Drop for PostgresSession {
     fn drop(&mut self) {
         self.traffic.abort();
     }
 }
 
-impl Server {
+impl PostgresConnector {
     fn config(&self) -> Result<Config, PostgresError> {
         let database = &self.database;
         if database.clear_text && !database.is_on_loopback() {
             return Err(trouble("only a server at a loopback address may be used without TLS"));
         }
         let (host, port) = database.address.as_str().rsplit_once(':').unwrap_or_default();
-        let password = self.vault.open(Purpose::ServiceSecret, &database.context(), &database.password);
+        let password = self.vault.open(KeyPurpose::ServiceSecret, &database.context(), &database.password);
         let mut config = Config::new();
         config
             .host(host.trim_matches(['[', ']']))
@@ -87,19 +88,22 @@ impl Server {
         Ok(config)
     }
 
-    pub(super) async fn connect(&self, keys: &Keys) -> Result<Session, PostgresError> {
+    pub(super) async fn connect(&self, keys: &HistoryKeys) -> Result<PostgresSession, PostgresError> {
         let tls = ClientConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()))
             .with_safe_default_protocol_versions()
             .map_err(trouble)?
             .with_root_certificates(self.trusted.clone())
             .with_no_client_auth();
         let config = self.config()?;
-        let connected = tokio::time::timeout(CONNECT, config.connect(MakeRustlsConnect::new(tls))).await;
-        let (client, connection) = connected
-            .map_err(|_| PostgresError(format!("no connection within {} seconds", CONNECT.as_secs())))??;
+        let connected =
+            tokio::time::timeout(CONNECT_TIMEOUT, config.connect(MakeRustlsConnect::new(tls))).await;
+        let (client, connection) = connected.map_err(|_| {
+            PostgresError(format!("no connection within {} seconds", CONNECT_TIMEOUT.as_secs()))
+        })??;
         // The client's next call reports a broken connection.
-        let session = Session { client, traffic: tokio::spawn(async move { drop(connection.await) }) };
-        session.client.batch_execute(BEGIN).await?;
+        let session =
+            PostgresSession { client, traffic: tokio::spawn(async move { drop(connection.await) }) };
+        session.client.batch_execute(BEGIN_SQL).await?;
         prepare(&session.client, &keys.realm_mark()?).await?;
         session.client.batch_execute("COMMIT").await?;
         Ok(session)
@@ -107,26 +111,31 @@ impl Server {
 }
 
 async fn prepare(client: &Client, realm: &[u8]) -> Result<(), PostgresError> {
-    const EXISTS: &str =
+    const TABLE_EXISTS_SQL: &str =
         "SELECT 1 FROM pg_tables WHERE tablename = 'passquorum_store' AND schemaname = current_schema()";
     // The table has no key. Without a replica identity, a publication of all tables would forbid its updates.
-    const LACKS_IDENTITY: &str = "SELECT 1 FROM pg_class
+    const NO_REPLICA_IDENTITY_SQL: &str = "SELECT 1 FROM pg_class
         WHERE oid = 'passquorum_store'::regclass AND relreplident = 'd' AND pg_has_role(relowner, 'USAGE')";
     // The lock keeps two nodes from creating the tables at once.
     client.batch_execute("SELECT pg_advisory_xact_lock(hashtext('passquorum_store'))").await?;
-    if client.query_opt(EXISTS, &[]).await?.is_none() {
+    if client.query_opt(TABLE_EXISTS_SQL, &[]).await?.is_none() {
         client.batch_execute(include_str!("schema.sql")).await?;
         client
-            .execute("INSERT INTO passquorum_store (format, realm) VALUES ($1, $2)", &[&FORMAT, &realm])
+            .execute(
+                "INSERT INTO passquorum_store (format, realm) VALUES ($1, $2)",
+                &[&SCHEMA_VERSION, &realm],
+            )
             .await?;
     }
-    if client.query_opt(LACKS_IDENTITY, &[]).await?.is_some() {
+    if client.query_opt(NO_REPLICA_IDENTITY_SQL, &[]).await?.is_some() {
         client.batch_execute("ALTER TABLE passquorum_store REPLICA IDENTITY FULL").await?;
     }
     let store = client.query_one("SELECT format, realm FROM passquorum_store", &[]).await?;
     match (store.try_get(0)?, store.try_get::<_, &[u8]>(1)? == realm) {
-        (FORMAT, true) => Ok(()),
-        (FORMAT, false) => Err(trouble("it holds the history of another realm; use an empty database")),
-        (other, _) => Err(PostgresError(other_format(other, FORMAT))),
+        (SCHEMA_VERSION, true) => Ok(()),
+        (SCHEMA_VERSION, false) => {
+            Err(trouble("it holds the history of another realm; use an empty database"))
+        }
+        (other, _) => Err(PostgresError(other_format(other, SCHEMA_VERSION))),
     }
 }

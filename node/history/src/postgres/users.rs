@@ -1,24 +1,24 @@
 //! The SQL for the users in PostgreSQL.
 
-use super::entries::{LOCK, PostgresResult, Values, column, instant, since_1970};
+use super::entries::{LOCK_SQL, PostgresResult, SqlParams, column, instant, since_1970};
 use super::session::PostgresError;
 use crate::row::{millis, storable, unsigned};
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::history::{CountedUser, Registration};
+use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use std::time::SystemTime;
 use tokio_postgres::Client;
 
-const REGISTRATIONS: [Registration; 3] =
-    [Registration::Missing, Registration::Outdated, Registration::Current];
+const REGISTRATION_STATES: [CensusRegistration; 3] =
+    [CensusRegistration::Missing, CensusRegistration::Outdated, CensusRegistration::Current];
 
-fn name_of(registration: Registration) -> &'static str {
+fn name_of(registration: CensusRegistration) -> &'static str {
     match registration {
-        Registration::Missing => "missing",
-        Registration::Outdated => "outdated",
-        Registration::Current => "current",
+        CensusRegistration::Missing => "missing",
+        CensusRegistration::Outdated => "outdated",
+        CensusRegistration::Current => "current",
     }
 }
 
@@ -26,7 +26,7 @@ fn timestamp(instant: SystemTime) -> Timestamp {
     Timestamp(unsigned(since_1970(instant)))
 }
 
-pub(super) async fn keep(client: &Client, users: &[CountedUser], shown: PersonalData) -> PostgresResult<()> {
+pub(super) async fn keep(client: &Client, users: &[CensusUser], shown: PersonalData) -> PostgresResult<()> {
     let insert = "INSERT INTO passquorum_users AS kept
         SELECT DISTINCT ON (subject) subject, connection::uuid, name, unit, policy::uuid, registration, expires, seen
         FROM unnest($1::text[], $2::text[], $3::text[], $4::text[], $5::text[], $6::text[], $7::timestamptz[],
@@ -37,7 +37,7 @@ pub(super) async fn keep(client: &Client, users: &[CountedUser], shown: Personal
             policy = excluded.policy, registration = excluded.registration,
             password_expires = excluded.password_expires, seen = excluded.seen
         WHERE kept.seen <= excluded.seen";
-    let values: Values<'_> = &[
+    let values: SqlParams<'_> = &[
         &column(users, |user| user.subject.to_hex()),
         &column(users, |user| user.connection.to_string()),
         &column(users, |user| storable(&shown.account(&user.name))),
@@ -47,7 +47,7 @@ pub(super) async fn keep(client: &Client, users: &[CountedUser], shown: Personal
         &column(users, |user| user.password_expires.map(|at| instant(millis(at)))),
         &column(users, |user| instant(millis(user.seen))),
     ];
-    client.batch_execute(LOCK).await?;
+    client.batch_execute(LOCK_SQL).await?;
     client.execute(insert, values).await?;
     Ok(())
 }
@@ -55,8 +55,8 @@ pub(super) async fn keep(client: &Client, users: &[CountedUser], shown: Personal
 pub(super) async fn select(
     client: &Client,
     rest: &str,
-    values: Values<'_>,
-) -> PostgresResult<Vec<CountedUser>> {
+    values: SqlParams<'_>,
+) -> PostgresResult<Vec<CensusUser>> {
     let query = format!(
         "SELECT subject, connection::text, name, unit, policy::text, registration, password_expires, seen
          FROM passquorum_users {rest}"
@@ -64,20 +64,20 @@ pub(super) async fn select(
     client.query(&query, values).await?.iter().map(user).collect()
 }
 
-fn user(row: &tokio_postgres::Row) -> PostgresResult<CountedUser> {
+fn user(row: &tokio_postgres::Row) -> PostgresResult<CensusUser> {
     let changed = || {
         PostgresError(
             "a row of passquorum_users was changed; delete it, and the next census adds it".to_owned(),
         )
     };
     let registration: &str = row.try_get(5)?;
-    Ok(CountedUser {
+    Ok(CensusUser {
         subject: KeyedHash::from_hex(row.try_get(0)?).ok_or_else(changed)?,
         connection: row.try_get::<_, &str>(1)?.parse().map_err(|_| changed())?,
         name: row.try_get(2)?,
         unit: row.try_get::<_, Option<&str>>(3)?.and_then(|unit| DistinguishedName::parse(unit).ok()),
         policy: row.try_get::<_, Option<&str>>(4)?.and_then(|policy| policy.parse().ok()),
-        registration: REGISTRATIONS
+        registration: REGISTRATION_STATES
             .into_iter()
             .find(|one| name_of(*one) == registration)
             .ok_or_else(changed)?,

@@ -2,7 +2,7 @@
 
 use crate::conformance::{self, Bench, all, append, at, entries, erasure, keys};
 use crate::samples::{FixedVault, user};
-use passquorum_history::{Embedded, Head, Keys, Store};
+use passquorum_history::{EmbeddedStore, HistoryKeys, HistoryStore, StoreHead};
 use rusqlite::Connection;
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::PathBuf;
@@ -37,9 +37,9 @@ impl Folder {
 }
 
 impl Bench for Folder {
-    fn empty(&self) -> Box<dyn Store> {
+    fn empty(&self) -> Box<dyn HistoryStore> {
         drop(std::fs::remove_dir_all(self.0.path().join("history")));
-        Box::new(Embedded::at(self.file(), keys()))
+        Box::new(EmbeddedStore::at(self.file(), keys()))
     }
 
     fn tamper(&self, sql: &str) {
@@ -56,9 +56,9 @@ async fn the_embedded_store_conforms() {
 struct RaisedFolder(Folder);
 
 impl Bench for RaisedFolder {
-    fn empty(&self) -> Box<dyn Store> {
+    fn empty(&self) -> Box<dyn HistoryStore> {
         drop(self.0.empty());
-        let store = Embedded::at(self.0.file(), keys());
+        let store = EmbeddedStore::at(self.0.file(), keys());
         tokio::task::block_in_place(|| Handle::current().block_on(store.raise_format())).unwrap();
         Box::new(store)
     }
@@ -85,12 +85,12 @@ async fn only_a_raised_store_has_the_second_format_and_it_keeps_its_entries_once
     assert_eq!(folder.format(), 1);
 
     for _ in 0..2 {
-        let store = Embedded::at(folder.file(), keys());
+        let store = EmbeddedStore::at(folder.file(), keys());
         store.raise_format().await.unwrap();
         assert_eq!(folder.format(), 2);
         assert_eq!(store.append(store.head().await.unwrap(), middle.clone()).await.unwrap(), 0);
         // With this time, only the index finds the head.
-        let head = middle.last().map(|row| Head { at: at(100_000), ..row.head() });
+        let head = middle.last().map(|row| StoreHead { at: at(100_000), ..row.head() });
         assert_eq!(store.following(head, 9).await.unwrap().len(), 2);
         assert_eq!(all(&store).await, entries(1..=5));
     }
@@ -107,7 +107,7 @@ async fn a_file_of_the_first_release_keeps_its_format() {
     folder.tamper(&format!(
         "ALTER TABLE entries RENAME TO later; {table}; INSERT INTO entries SELECT * FROM later; DROP TABLE later"
     ));
-    let store = Embedded::at(folder.file(), keys());
+    let store = EmbeddedStore::at(folder.file(), keys());
     store.raise_format().await.unwrap();
     assert_eq!(folder.format(), 1);
     append(&store, entries(3..=5)).await;
@@ -134,10 +134,10 @@ async fn the_files_are_private_hold_no_name_and_lose_an_erased_note() {
 async fn a_damaged_file_or_one_of_another_realm_is_set_aside_until_an_erasure() {
     let folder = Folder::new();
     append(&*folder.empty(), entries(1..=3)).await;
-    let foreign = Embedded::at(folder.file(), Keys::new(Arc::new(FixedVault(2))));
+    let foreign = EmbeddedStore::at(folder.file(), HistoryKeys::new(Arc::new(FixedVault(2))));
     assert!(foreign.head().await.unwrap_err().0.contains("another realm"));
     std::fs::write(folder.file(), [7; 8192]).unwrap();
-    let store = Embedded::at(folder.file(), keys());
+    let store = EmbeddedStore::at(folder.file(), keys());
     assert!(store.head().await.unwrap_err().0.contains("history.sqlite.damaged"));
     append(&store, entries(1..=2)).await;
     assert_eq!(all(&store).await, entries(1..=2));
@@ -153,7 +153,7 @@ async fn a_file_of_a_later_release_is_left_as_it_is() {
     let folder = Folder::new();
     append(&*folder.empty(), entries(1..=3)).await;
     folder.tamper("PRAGMA user_version = 3");
-    let store = Embedded::at(folder.file(), keys());
+    let store = EmbeddedStore::at(folder.file(), keys());
     assert!(store.head().await.unwrap_err().0.contains("format 3"));
     folder.tamper("PRAGMA user_version = 1");
     assert_eq!(all(&store).await, entries(1..=3));

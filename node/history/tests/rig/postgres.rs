@@ -4,7 +4,7 @@ use crate::conformance::{self, Bench, all, append, at, entries, findings};
 use crate::samples::{FixedVault, user};
 use passquorum_domain::config::{HistoryDatabase, PersonalData};
 use passquorum_domain::types::sealed::Sealed;
-use passquorum_history::{Postgres, Server, Store};
+use passquorum_history::{HistoryStore, PostgresConnector, PostgresStore};
 use passquorum_tests::rig::postgres::{PASSWORD, PostgresServer, USER};
 use passquorum_tests::wait::until;
 use rustls::RootCertStore;
@@ -13,7 +13,7 @@ use rustls::pki_types::pem::PemObject as _;
 use std::sync::Arc;
 use std::time::Duration;
 
-fn server(rig: &PostgresServer) -> Server {
+fn server(rig: &PostgresServer) -> PostgresConnector {
     let mut trusted = RootCertStore::empty();
     trusted.add(CertificateDer::from_pem_file(rig.authority()).unwrap()).unwrap();
     let database = HistoryDatabase {
@@ -24,13 +24,13 @@ fn server(rig: &PostgresServer) -> Server {
         authorities: String::new(),
         clear_text: false,
     };
-    Server { database, trusted, vault: Arc::new(FixedVault(1)) }
+    PostgresConnector { database, trusted, vault: Arc::new(FixedVault(1)) }
 }
 
 impl Bench for PostgresServer {
-    fn empty(&self) -> Box<dyn Store> {
+    fn empty(&self) -> Box<dyn HistoryStore> {
         self.tamper("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
-        Box::new(Postgres::new(server(self), PersonalData::Shown))
+        Box::new(PostgresStore::new(server(self), PersonalData::Shown))
     }
 
     fn tamper(&self, sql: &str) {
@@ -61,7 +61,7 @@ async fn names_are_in_clear_only_while_they_are_shown(rig: &PostgresServer) {
     let query = "SELECT event, actor, name, note FROM passquorum_entries JOIN passquorum_users USING (subject) ORDER BY place";
     let first = "attempt.check|user|CORP\\person2|CORP\\person2 from 192.0.2.1";
     assert_eq!(rig.sql("one", query).unwrap(), first);
-    let hidden = Postgres::new(server(rig), PersonalData::DisplayName);
+    let hidden = PostgresStore::new(server(rig), PersonalData::DisplayName);
     append(&hidden, entries(2..=2)).await;
     hidden.keep_users(vec![user(3, at(1))]).await.unwrap();
     let second = "account.unlock|user|CORP\\p******|";
@@ -72,10 +72,10 @@ async fn names_are_in_clear_only_while_they_are_shown(rig: &PostgresServer) {
 }
 
 async fn a_wrong_server_password_or_realm_is_refused(rig: &PostgresServer) {
-    let head = async |change: &dyn Fn(&mut Server)| {
+    let head = async |change: &dyn Fn(&mut PostgresConnector)| {
         let mut server = server(rig);
         change(&mut server);
-        Postgres::new(server, PersonalData::Shown).head().await.map_err(|error| error.0)
+        PostgresStore::new(server, PersonalData::Shown).head().await.map_err(|error| error.0)
     };
     let untrusted = head(&|server| server.trusted = RootCertStore::empty()).await.unwrap_err();
     assert!(untrusted.contains("certificate"), "{untrusted}");

@@ -1,25 +1,27 @@
 //! What each store must do. `embedded` and `postgres` run all of it.
 
 use crate::samples::{self, FixedVault, subject, user};
-use passquorum_domain::ports::history::{Entry, Selection};
+use passquorum_domain::ports::history::{HistoryEntry, HistoryFilter};
 use passquorum_domain::ports::history_admin::ChainFindingKind;
-use passquorum_domain::ports::history_admin::ChainFindingKind::{Begun, Changed, Expired, Fork, Gap};
+use passquorum_domain::ports::history_admin::ChainFindingKind::{Changed, Expired, Fork, Gap, Started};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_history::{Embedded, Gaps, Keys, Store, copy_entries, copy_users, peer, verify};
+use passquorum_history::{
+    EmbeddedStore, GapPolicy, HistoryKeys, HistoryStore, copy_entries, copy_users, peer, verify,
+};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
 /// A kind of store under test.
 pub(crate) trait Bench {
     /// An empty store. It takes the place of the one before.
-    fn empty(&self) -> Box<dyn Store>;
+    fn empty(&self) -> Box<dyn HistoryStore>;
     /// Runs SQL behind the store's back. `ENTRIES` stands for the table.
     fn tamper(&self, sql: &str);
 }
 
-pub(crate) fn keys() -> Keys {
-    Keys::new(Arc::new(FixedVault(1)))
+pub(crate) fn keys() -> HistoryKeys {
+    HistoryKeys::new(Arc::new(FixedVault(1)))
 }
 
 /// There are four records a day.
@@ -27,36 +29,36 @@ pub(crate) fn at(seq: u64) -> Timestamp {
     Timestamp(1_800_000_000_123).plus(Span::hours(6 * seq))
 }
 
-fn entry(seq: u64) -> Entry {
+fn entry(seq: u64) -> HistoryEntry {
     samples::entry(seq, at(seq), 1 + seq % 3)
 }
 
-pub(crate) fn entries(numbers: RangeInclusive<u64>) -> Vec<Entry> {
+pub(crate) fn entries(numbers: RangeInclusive<u64>) -> Vec<HistoryEntry> {
     numbers.map(entry).collect()
 }
 
-pub(crate) fn erasure(seq: u64, user: u64) -> Entry {
+pub(crate) fn erasure(seq: u64, user: u64) -> HistoryEntry {
     let event = "history.erase".to_owned();
     let subject = Some(subject(user));
-    Entry { event, subject, actor: Actor::Realm, note: None, ..entry(seq) }
+    HistoryEntry { event, subject, actor: Actor::Realm, note: None, ..entry(seq) }
 }
 
 /// The first record of a realm that was restored from a backup with five records.
-fn restore() -> Entry {
-    Entry { event: "realm.restore".to_owned(), at: at(50), hash: [6; 32], ..entry(6) }
+fn restore() -> HistoryEntry {
+    HistoryEntry { event: "realm.restore".to_owned(), at: at(50), hash: [6; 32], ..entry(6) }
 }
 
-pub(crate) async fn append(store: &dyn Store, entries: Vec<Entry>) -> u64 {
+pub(crate) async fn append(store: &dyn HistoryStore, entries: Vec<HistoryEntry>) -> u64 {
     let rows = entries.into_iter().map(|entry| keys().row(entry).unwrap()).collect();
     store.append(store.head().await.unwrap(), rows).await.unwrap()
 }
 
-fn everything() -> Selection {
-    Selection { from: Timestamp(0), until: Timestamp(u64::MAX), events: Vec::new(), person: None }
+fn everything() -> HistoryFilter {
+    HistoryFilter { from: Timestamp(0), until: Timestamp(u64::MAX), events: Vec::new(), person: None }
 }
 
 /// Oldest first, read in pages of four.
-async fn selected(store: &dyn Store, selection: &Selection) -> Vec<Entry> {
+async fn selected(store: &dyn HistoryStore, selection: &HistoryFilter) -> Vec<HistoryEntry> {
     let mut all = Vec::new();
     let mut before = None;
     loop {
@@ -67,22 +69,22 @@ async fn selected(store: &dyn Store, selection: &Selection) -> Vec<Entry> {
     }
 }
 
-pub(crate) async fn all(store: &dyn Store) -> Vec<Entry> {
+pub(crate) async fn all(store: &dyn HistoryStore) -> Vec<HistoryEntry> {
     selected(store, &everything()).await
 }
 
-pub(crate) async fn findings(store: &dyn Store) -> Vec<(ChainFindingKind, u64)> {
+pub(crate) async fn findings(store: &dyn HistoryStore) -> Vec<(ChainFindingKind, u64)> {
     let found = verify(store, &keys()).await.unwrap();
     found.findings.into_iter().map(|finding| (finding.kind, finding.seq)).collect()
 }
 
-async fn filled(bench: &impl Bench, entries: Vec<Entry>) -> Box<dyn Store> {
+async fn filled(bench: &impl Bench, entries: Vec<HistoryEntry>) -> Box<dyn HistoryStore> {
     let store = bench.empty();
     append(&*store, entries).await;
     store
 }
 
-async fn copy(source: &dyn Store, target: &dyn Store, gaps: Gaps) {
+async fn copy(source: &dyn HistoryStore, target: &dyn HistoryStore, gaps: GapPolicy) {
     while copy_entries(source, target, gaps).await.unwrap().is_some() {}
 }
 
@@ -99,17 +101,17 @@ pub(crate) async fn run(bench: &impl Bench) {
 async fn entries_come_back_by_period_event_and_person(bench: &impl Bench) {
     let store = filled(bench, entries(1..=30)).await;
     assert_eq!(all(&*store).await, entries(1..=30));
-    let period = Selection { from: at(6), until: at(19), ..everything() };
+    let period = HistoryFilter { from: at(6), until: at(19), ..everything() };
     assert_eq!(selected(&*store, &period).await, entries(6..=18));
-    let resets = Selection { events: vec!["password.reset", "other"], ..period };
+    let resets = HistoryFilter { events: vec!["password.reset", "other"], ..period };
     assert_eq!(selected(&*store, &resets).await, [8, 12, 16].map(entry));
-    let of = |user| Selection { person: Some(subject(user)), until: at(16), ..everything() };
+    let of = |user| HistoryFilter { person: Some(subject(user)), until: at(16), ..everything() };
     assert_eq!(selected(&*store, &of(1)).await, [3, 6, 9, 12, 15].map(entry));
     assert_eq!(selected(&*store, &of(0)).await, [5, 10, 15].map(entry), "the operator is only an actor");
 
     // A node's clock may be behind, and a visitor may type anything.
-    append(&*store, vec![Entry { at: at(7), note: Some("'\0".to_owned()), ..entry(31) }]).await;
-    let late = selected(&*store, &Selection { from: at(7), until: at(8), ..everything() }).await;
+    append(&*store, vec![HistoryEntry { at: at(7), note: Some("'\0".to_owned()), ..entry(31) }]).await;
+    let late = selected(&*store, &HistoryFilter { from: at(7), until: at(8), ..everything() }).await;
     assert_eq!(late.iter().map(|entry| entry.seq).collect::<Vec<_>>(), [7, 31]);
     assert_eq!(findings(&*store).await, []);
 }
@@ -128,7 +130,7 @@ async fn two_writers_double_nothing(bench: &impl Bench) {
 
 async fn a_check_finds_what_was_changed_added_or_removed(bench: &impl Bench) {
     let store = filled(bench, entries(3..=20)).await;
-    assert_eq!(findings(&*store).await, [(Begun, 3)]);
+    assert_eq!(findings(&*store).await, [(Started, 3)]);
     bench.tamper(
         "DELETE FROM ENTRIES WHERE seq IN (3, 8);
          UPDATE ENTRIES SET outcome = 'unknown' WHERE seq = 5;
@@ -178,27 +180,27 @@ async fn expired_entries_are_no_gap_and_hide_none(bench: &impl Bench) {
 
 async fn a_copy_goes_on_after_a_restore_and_crosses_a_gap_only_if_allowed(bench: &impl Bench) {
     let folder = tempfile::tempdir().unwrap();
-    let other = |name| Embedded::at(folder.path().join(name), keys());
+    let other = |name| EmbeddedStore::at(folder.path().join(name), keys());
     let lost = other("lost");
     let behind = other("behind");
     append(&lost, entries(1..=9)).await;
     let store = filled(bench, entries(3..=5)).await;
-    copy(&*store, &lost, Gaps::Cross).await;
+    copy(&*store, &lost, GapPolicy::Skip).await;
     assert_eq!(all(&lost).await, entries(1..=9), "a source that is behind adds nothing");
     append(&*store, vec![restore()]).await;
-    copy(&*store, &lost, Gaps::Cross).await;
+    copy(&*store, &lost, GapPolicy::Skip).await;
     assert_eq!(all(&lost).await, [entries(1..=9), vec![restore()]].concat());
 
     append(&behind, entries(1..=1)).await;
-    copy(&*store, &behind, Gaps::Stop).await;
+    copy(&*store, &behind, GapPolicy::Stop).await;
     assert_eq!(all(&behind).await.len(), 1);
-    copy(&*store, &behind, Gaps::Cross).await;
+    copy(&*store, &behind, GapPolicy::Skip).await;
     assert_eq!(findings(&behind).await, [(Gap, 3)]);
 
     drop(store);
     let store = bench.empty();
     lost.keep_users(vec![user(1, at(1))]).await.unwrap();
-    copy(&lost, &*store, Gaps::Cross).await;
+    copy(&lost, &*store, GapPolicy::Skip).await;
     copy_users(&lost, &*store).await.unwrap();
     assert_eq!(findings(&*store).await, [(Fork, 6)]);
     let extent = store.extent().await.unwrap();

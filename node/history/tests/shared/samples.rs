@@ -2,11 +2,11 @@
 
 use hmac::{Hmac, Mac as _};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::history::{CountedUser, Entry, Registration};
+use passquorum_domain::ports::history::{CensusRegistration, CensusUser, HistoryEntry};
 use passquorum_domain::ports::{Vault, VaultError};
 use passquorum_domain::state::audit::{Actor, ChainHash, EventOutcome};
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
 use sha2::{Digest as _, Sha256};
 use zeroize::Zeroizing;
@@ -15,15 +15,15 @@ use zeroize::Zeroizing;
 pub(crate) struct FixedVault(pub(crate) u8);
 
 impl Vault for FixedVault {
-    fn seal(&self, _: Purpose, _: &[u8], clear: &[u8]) -> Result<Sealed, VaultError> {
+    fn seal(&self, _: KeyPurpose, _: &[u8], clear: &[u8]) -> Result<Sealed, VaultError> {
         Ok(Sealed(clear.into()))
     }
 
-    fn open(&self, _: Purpose, _: &[u8], sealed: &Sealed) -> Result<Zeroizing<Vec<u8>>, VaultError> {
+    fn open(&self, _: KeyPurpose, _: &[u8], sealed: &Sealed) -> Result<Zeroizing<Vec<u8>>, VaultError> {
         Ok(Zeroizing::new(sealed.0.as_bytes().to_vec()))
     }
 
-    fn keyed_hash(&self, _: Purpose, data: &[u8]) -> Result<KeyedHash, VaultError> {
+    fn keyed_hash(&self, _: KeyPurpose, data: &[u8]) -> Result<KeyedHash, VaultError> {
         let mac = Hmac::<Sha256>::new_from_slice(&[self.0; 32]).map_err(|_| VaultError::NoKey)?;
         Ok(KeyedHash(mac.chain_update(data).finalize().into_bytes().into()))
     }
@@ -38,14 +38,14 @@ pub(crate) fn subject(user: u64) -> KeyedHash {
 }
 
 /// An entry that follows the one with the number before. Each fifth is the work of the operator with the number 0.
-pub(crate) fn entry(seq: u64, at: Timestamp, user: u64) -> Entry {
+pub(crate) fn entry(seq: u64, at: Timestamp, user: u64) -> HistoryEntry {
     let (event, text) = match seq % 4 {
         0 => ("password.reset", "Password reset: Done"),
         1 => ("attempt.check", "Attempt succeeded"),
         2 => ("account.unlock", "Account unlock: Done"),
         _ => ("session.sign-in", "Signed in to Self-Service"),
     };
-    Entry {
+    HistoryEntry {
         seq,
         at,
         event: event.to_owned(),
@@ -59,14 +59,18 @@ pub(crate) fn entry(seq: u64, at: Timestamp, user: u64) -> Entry {
     }
 }
 
-pub(crate) fn user(number: u64, seen: Timestamp) -> CountedUser {
-    CountedUser {
+pub(crate) fn user(number: u64, seen: Timestamp) -> CensusUser {
+    CensusUser {
         subject: subject(number),
         connection: "00000000-0000-4000-8000-000000000001".parse().unwrap(),
         name: format!("CORP\\person{number}"),
         unit: DistinguishedName::parse("OU=People,DC=corp,DC=example").ok(),
         policy: "00000000-0000-4000-8000-000000000002".parse().ok(),
-        registration: if number.is_multiple_of(3) { Registration::Missing } else { Registration::Current },
+        registration: if number.is_multiple_of(3) {
+            CensusRegistration::Missing
+        } else {
+            CensusRegistration::Current
+        },
         password_expires: number.is_multiple_of(2).then_some(seen),
         seen,
     }

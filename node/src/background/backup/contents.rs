@@ -1,38 +1,40 @@
 //! The contents of a backup: writes a state into one and reads it back.
 
 use crate::keys::keyring::WrapKey;
-use crate::keys::sealed_file::{Clear, Contents, Header, SealedFile, SealedFileError, Sealer};
+use crate::keys::sealed_file::{
+    PlaintextReader, SealedFile, SealedFileError, SealedFileHeader, SealedFileKind, SealedFileWriter,
+};
 use passquorum_domain::state::instance::KeyWrap;
-use passquorum_domain::state::{Cell, CellKey, State};
+use passquorum_domain::state::{CellKey, RealmState, StateCell};
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_storage::codec::{self, Kind};
+use passquorum_storage::codec::{self, PayloadKind};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use std::collections::BTreeMap;
 use std::io::{self, Read, Write};
 
-const RECORD: Kind = Kind::new(161, 1);
+const RECORD_KIND: PayloadKind = PayloadKind::new(161, 1);
 const KEY_SECTION: &str = "realm key";
 
 #[derive(Serialize, Deserialize)]
-enum Record {
+enum BackupRecord {
     RealmKey(KeyWrap),
-    Cell(CellKey, Box<Cell>),
+    Cell(CellKey, Box<StateCell>),
     /// Always the last record.
-    Manifest(Manifest),
+    Manifest(BackupManifest),
 }
 
 /// The description of a backup at its end.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Manifest {
+pub struct BackupManifest {
     /// The name of the organisation in the configuration.
     pub realm_name: String,
     /// The records by kind.
-    pub sections: BTreeMap<String, Section>,
+    pub sections: BTreeMap<String, SectionDigest>,
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Section {
+pub struct SectionDigest {
     pub records: u64,
     pub bytes: u64,
     /// SHA-256 of all records, one after another.
@@ -41,11 +43,11 @@ pub struct Section {
 
 /// A backup that was read to its end and is complete.
 pub struct Backup {
-    pub header: Header,
-    pub state: State,
+    pub header: SealedFileHeader,
+    pub state: RealmState,
     /// The realm key, encrypted for the recipient of the backup.
     pub key: KeyWrap,
-    pub manifest: Manifest,
+    pub manifest: BackupManifest,
 }
 
 fn section(key: &CellKey) -> &'static str {
@@ -99,9 +101,9 @@ fn section(key: &CellKey) -> &'static str {
 
 /// Counts and hashes the records of each section as they pass.
 #[derive(Default)]
-struct Tally(BTreeMap<String, (Section, Sha256)>);
+struct SectionHasher(BTreeMap<String, (SectionDigest, Sha256)>);
 
-impl Tally {
+impl SectionHasher {
     fn add(&mut self, section: &str, record: &[u8]) {
         if !self.0.contains_key(section) {
             self.0.insert(section.to_owned(), Default::default());
@@ -113,9 +115,9 @@ impl Tally {
         }
     }
 
-    fn close(self) -> BTreeMap<String, Section> {
-        let closed = |(name, (section, digest)): (String, (Section, Sha256))| {
-            (name, Section { sha256: digest.finalize().into(), ..section })
+    fn close(self) -> BTreeMap<String, SectionDigest> {
+        let closed = |(name, (section, digest)): (String, (SectionDigest, Sha256))| {
+            (name, SectionDigest { sha256: digest.finalize().into(), ..section })
         };
         self.0.into_iter().map(closed).collect()
     }
@@ -125,34 +127,38 @@ impl Tally {
 ///
 /// # Errors
 /// The output cannot be written.
-pub(crate) fn write<W: Write>(mut file: Sealer<W>, state: &State, key: KeyWrap) -> io::Result<W> {
-    let mut tally = Tally::default();
-    let record = put(&mut file, &Record::RealmKey(key))?;
+pub(crate) fn write<W: Write>(
+    mut file: SealedFileWriter<W>,
+    state: &RealmState,
+    key: KeyWrap,
+) -> io::Result<W> {
+    let mut tally = SectionHasher::default();
+    let record = put(&mut file, &BackupRecord::RealmKey(key))?;
     tally.add(KEY_SECTION, &record);
     for key in state.cell_keys() {
         let Some(cell) = state.cell(&key) else { continue };
         let name = section(&key);
-        let record = put(&mut file, &Record::Cell(key, Box::new(cell)))?;
+        let record = put(&mut file, &BackupRecord::Cell(key, Box::new(cell)))?;
         tally.add(name, &record);
     }
     let realm_name = state.config().map(|config| config.general.organisation.clone()).unwrap_or_default();
-    put(&mut file, &Record::Manifest(Manifest { realm_name, sections: tally.close() }))?;
+    put(&mut file, &BackupRecord::Manifest(BackupManifest { realm_name, sections: tally.close() }))?;
     file.finish()
 }
 
-fn put(file: &mut impl Write, record: &Record) -> io::Result<Vec<u8>> {
-    let record = codec::encode(RECORD, record).map_err(io::Error::other)?;
+fn put(file: &mut impl Write, record: &BackupRecord) -> io::Result<Vec<u8>> {
+    let record = codec::encode(RECORD_KIND, record).map_err(io::Error::other)?;
     let length = u32::try_from(record.len()).map_err(io::Error::other)?;
     file.write_all(&length.to_be_bytes())?;
     file.write_all(&record)?;
     Ok(record)
 }
 
-fn next<R: Read>(file: &mut Clear<R>) -> Result<Vec<u8>, SealedFileError> {
+fn next<R: Read>(file: &mut PlaintextReader<R>) -> Result<Vec<u8>, SealedFileError> {
     let mut length = [0; 4];
     file.read_exact(&mut length)?;
     let length = usize::try_from(u32::from_be_bytes(length)).unwrap_or(usize::MAX);
-    if length > codec::MAX_PAYLOAD.saturating_add(codec::OVERHEAD) {
+    if length > codec::MAX_PAYLOAD_BYTES.saturating_add(codec::ENVELOPE_OVERHEAD) {
         return Err(SealedFileError::Unreadable(format!("a record of {length} bytes")));
     }
     let mut record = vec![0; length];
@@ -183,41 +189,41 @@ impl Backup {
         keeps: fn(&CellKey) -> bool,
     ) -> Result<Self, SealedFileError> {
         let header = file.header().clone();
-        let mut file = file.open(key, Contents::Backup)?;
-        let mut tally = Tally::default();
-        let mut state = State::default();
+        let mut file = file.open(key, SealedFileKind::Backup)?;
+        let mut tally = SectionHasher::default();
+        let mut state = RealmState::default();
         let mut key = None;
         let manifest = loop {
             let record = next(&mut file)?;
             let unreadable = |error: codec::CodecError| SealedFileError::Unreadable(error.to_string());
-            match codec::decode(RECORD, &record).map_err(unreadable)? {
-                Record::RealmKey(wrap) => {
+            match codec::decode(RECORD_KIND, &record).map_err(unreadable)? {
+                BackupRecord::RealmKey(wrap) => {
                     tally.add(KEY_SECTION, &record);
                     key = Some(wrap);
                 }
-                Record::Cell(name, cell) => {
+                BackupRecord::Cell(name, cell) => {
                     tally.add(section(&name), &record);
                     // The level comes before everything that an older program may not be able to read.
-                    if let Cell::Level(level) = *cell
+                    if let StateCell::Level(level) = *cell
                         && level > FeatureLevel::CURRENT
                     {
                         return Err(SealedFileError::LevelTooHigh(level));
                     }
                     let restored = state.restore_cell(name.clone(), *cell);
-                    restored.map_err(|error| SealedFileError::Disagrees(error.to_string()))?;
+                    restored.map_err(|error| SealedFileError::Inconsistent(error.to_string()))?;
                     if !keeps(&name) {
                         state.remove_user_cell(&name);
                     }
                 }
-                Record::Manifest(manifest) => break manifest,
+                BackupRecord::Manifest(manifest) => break manifest,
             }
         };
         file.end()?;
         state.check_age()?;
         agree(&tally.close(), &manifest.sections)?;
-        let key = key.ok_or_else(|| SealedFileError::Disagrees("it lacks the realm key".to_owned()))?;
+        let key = key.ok_or_else(|| SealedFileError::Inconsistent("it lacks the realm key".to_owned()))?;
         if state.realm().is_none_or(|realm| realm.id != header.realm || realm.epoch != header.epoch) {
-            return Err(SealedFileError::Disagrees(
+            return Err(SealedFileError::Inconsistent(
                 "it belongs to a different realm than its header says".to_owned(),
             ));
         }
@@ -226,13 +232,13 @@ impl Backup {
 }
 
 fn agree(
-    found: &BTreeMap<String, Section>,
-    listed: &BTreeMap<String, Section>,
+    found: &BTreeMap<String, SectionDigest>,
+    listed: &BTreeMap<String, SectionDigest>,
 ) -> Result<(), SealedFileError> {
     let name = found.keys().chain(listed.keys()).find(|name| found.get(*name) != listed.get(*name));
     match name {
         None => Ok(()),
-        Some(name) => Err(SealedFileError::Disagrees(format!("the {name} do not match its manifest"))),
+        Some(name) => Err(SealedFileError::Inconsistent(format!("the {name} do not match its manifest"))),
     }
 }
 

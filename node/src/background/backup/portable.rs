@@ -4,13 +4,13 @@
 use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
 use passquorum_domain::ports::{BackupError, Vault};
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use zeroize::Zeroizing;
 
 #[derive(Serialize)]
-struct Portable<'a> {
+struct PortableExport<'a> {
     config: &'a RealmConfig,
     passwords: BTreeMap<ConnectionId, &'a str>,
 }
@@ -24,17 +24,20 @@ pub(super) fn reveal(config: &RealmConfig, vault: &dyn Vault) -> Result<Zeroizin
     for connection in &config.connections {
         if let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint {
             let context = connection.id.0.as_bytes();
-            opened.push((connection.id, vault.open(Purpose::ServiceAccount, context, &ldaps.bind_password)?));
+            opened.push((
+                connection.id,
+                vault.open(KeyPurpose::ServiceAccount, context, &ldaps.bind_password)?,
+            ));
         }
     }
     let mut passwords = BTreeMap::new();
     for (id, password) in &opened {
         let text = std::str::from_utf8(password);
-        let text = text.map_err(|_| BackupError::Broken("a password is not text".to_owned()))?;
+        let text = text.map_err(|_| BackupError::Interrupted("a password is not text".to_owned()))?;
         passwords.insert(*id, text);
     }
     let mut json = Zeroizing::new(Vec::with_capacity(64 << 10));
-    serde_json::to_writer(&mut *json, &Portable { config, passwords })
-        .map_err(|error| BackupError::Broken(error.to_string()))?;
+    serde_json::to_writer(&mut *json, &PortableExport { config, passwords })
+        .map_err(|error| BackupError::Interrupted(error.to_string()))?;
     Ok(json)
 }

@@ -3,25 +3,28 @@
 
 use super::portable;
 use crate::keys::keyring::Keyring;
-use crate::keys::sealed_file::{Contents, Header, NotARecipient, Recipient, Sealer};
+use crate::keys::sealed_file::{
+    ParseRecipientError, Recipient, SealedFileHeader, SealedFileKind, SealedFileWriter,
+};
 use async_trait::async_trait;
 use passquorum_domain::ports::{
-    BackupError, BackupFile, Backups, Clock, Consensus, Consistency, Entropy, Vault, VaultError, fresh_uuid,
+    BackupError, BackupFile, BackupService, Clock, Consensus, Consistency, Entropy, Vault, VaultError,
+    fresh_uuid,
 };
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::instance::KeyWrap;
 use passquorum_domain::types::ids::RequestId;
-use passquorum_domain::types::sealed::Purpose;
-use passquorum_raft::{Cluster, Progress};
+use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_raft::{Cluster, MemberProgress};
 use std::io::{self, Write};
 use std::sync::Arc;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, mpsc};
 
 /// The approximate size of a piece.
-const PIECE: usize = 256 << 10;
+const CHUNK_BYTES: usize = 256 << 10;
 /// How many pieces may wait for the reader.
-const AHEAD: usize = 2;
+const MAX_QUEUED_CHUNKS: usize = 2;
 
 pub struct RealmBackups {
     cluster: Arc<Cluster>,
@@ -56,21 +59,21 @@ impl RealmBackups {
             request: RequestId::internal(at, fresh_uuid(self.entropy.as_ref())),
             at,
             actor,
-            detail: Some(self.keyring.seal(Purpose::AuditDetail, &[], note.as_bytes())?),
+            detail: Some(self.keyring.seal(KeyPurpose::AuditDetail, &[], note.as_bytes())?),
             action: Action::Record { event, subject: None },
         };
         let outcome = self.cluster.propose(command).await?;
-        outcome.map(drop).map_err(|rejection| BackupError::Broken(rejection.to_string()))
+        outcome.map(drop).map_err(|rejection| BackupError::Interrupted(rejection.to_string()))
     }
 
     /// The state with everything that was acknowledged before this call, and its log position.
-    async fn progress(&self) -> Result<Progress, BackupError> {
+    async fn progress(&self) -> Result<MemberProgress, BackupError> {
         self.cluster.read(Consistency::Linearizable).await?;
         Ok(self.cluster.progress())
     }
 
     /// The realm key that encrypts this state, wrapped for the recipient.
-    fn key(&self, progress: &Progress, recipient: &Recipient) -> Result<KeyWrap, BackupError> {
+    fn key(&self, progress: &MemberProgress, recipient: &Recipient) -> Result<KeyWrap, BackupError> {
         let key = match self.keyring.wrap_for(recipient.public_key()) {
             Err(VaultError::DoesNotOpen) => {
                 return Err(BackupError::BadRecipient("this is not an X25519 public key".to_owned()));
@@ -79,15 +82,22 @@ impl RealmBackups {
         };
         let own = progress.state.wrap(self.cluster.node());
         if own.is_none_or(|own| own.generation != key.generation) {
-            return Err(BackupError::NotNow("this node is receiving a new realm key; try again in a moment"));
+            return Err(BackupError::Unavailable(
+                "this node is receiving a new realm key; try again in a moment",
+            ));
         }
         Ok(key)
     }
 
-    fn header(&self, contents: Contents, progress: &Progress, recipient: Recipient) -> Option<Header> {
+    fn header(
+        &self,
+        contents: SealedFileKind,
+        progress: &MemberProgress,
+        recipient: Recipient,
+    ) -> Option<SealedFileHeader> {
         let realm = progress.state.realm()?;
         let applied = progress.applied?;
-        Some(Header {
+        Some(SealedFileHeader {
             contents,
             program: env!("CARGO_PKG_VERSION").to_owned(),
             realm: realm.id,
@@ -101,19 +111,19 @@ impl RealmBackups {
 }
 
 #[async_trait]
-impl Backups for RealmBackups {
+impl BackupService for RealmBackups {
     async fn begin(&self, actor: Actor, recipient: &str) -> Result<Box<dyn BackupFile>, BackupError> {
         let recipient = parse(recipient)?;
         let turn = Arc::clone(&self.turn).try_acquire_owned();
-        let turn = turn.map_err(|_| BackupError::NotNow("another backup is being made on this node"))?;
+        let turn = turn.map_err(|_| BackupError::Unavailable("another backup is being made on this node"))?;
         self.record(actor, AuditEvent::BackupBegun, &recipient).await?;
         let progress = self.progress().await?;
         let key = self.key(&progress, &recipient)?;
-        let header = self.header(Contents::Backup, &progress, recipient).ok_or_else(no_realm)?;
-        let (sender, pieces) = mpsc::channel(AHEAD);
-        let work = Work { progress, key, header, entropy: Arc::clone(&self.entropy), _turn: turn };
+        let header = self.header(SealedFileKind::Backup, &progress, recipient).ok_or_else(no_realm)?;
+        let (sender, pieces) = mpsc::channel(MAX_QUEUED_CHUNKS);
+        let work = BackupJob { progress, key, header, entropy: Arc::clone(&self.entropy), _turn: turn };
         tokio::task::spawn_blocking(move || work.run(&sender));
-        Ok(Box::new(Pieces(pieces)))
+        Ok(Box::new(ChunkReceiver(pieces)))
     }
 
     async fn configuration(&self, actor: Actor, recipient: &str) -> Result<Vec<u8>, BackupError> {
@@ -122,56 +132,57 @@ impl Backups for RealmBackups {
         let progress = self.progress().await?;
         let config = progress.state.config().ok_or_else(no_realm)?;
         let clear = portable::reveal(config, self.keyring.as_ref())?;
-        let header = self.header(Contents::Configuration, &progress, recipient).ok_or_else(no_realm)?;
-        let sealed = Sealer::begin(Vec::new(), &header, self.entropy.as_ref()).and_then(|mut file| {
-            file.write_all(&clear)?;
-            file.finish()
-        });
-        sealed.map_err(|error| BackupError::Broken(error.to_string()))
+        let header = self.header(SealedFileKind::Configuration, &progress, recipient).ok_or_else(no_realm)?;
+        let sealed =
+            SealedFileWriter::begin(Vec::new(), &header, self.entropy.as_ref()).and_then(|mut file| {
+                file.write_all(&clear)?;
+                file.finish()
+            });
+        sealed.map_err(|error| BackupError::Interrupted(error.to_string()))
     }
 }
 
 fn parse(recipient: &str) -> Result<Recipient, BackupError> {
-    recipient.parse().map_err(|error: NotARecipient| BackupError::BadRecipient(error.to_string()))
+    recipient.parse().map_err(|error: ParseRecipientError| BackupError::BadRecipient(error.to_string()))
 }
 
 fn no_realm() -> BackupError {
-    BackupError::Broken("there is no realm yet".to_owned())
+    BackupError::Interrupted("there is no realm yet".to_owned())
 }
 
-struct Work {
-    progress: Progress,
+struct BackupJob {
+    progress: MemberProgress,
     key: KeyWrap,
-    header: Header,
+    header: SealedFileHeader,
     entropy: Arc<dyn Entropy>,
     _turn: OwnedSemaphorePermit,
 }
 
-type Sent = Result<Vec<u8>, BackupError>;
+type ChunkResult = Result<Vec<u8>, BackupError>;
 
-impl Work {
-    fn run(self, sender: &mpsc::Sender<Sent>) {
-        let output = Output { sender, piece: Vec::with_capacity(PIECE) };
-        let written = Sealer::begin(output, &self.header, self.entropy.as_ref())
+impl BackupJob {
+    fn run(self, sender: &mpsc::Sender<ChunkResult>) {
+        let output = ChunkWriter { sender, piece: Vec::with_capacity(CHUNK_BYTES) };
+        let written = SealedFileWriter::begin(output, &self.header, self.entropy.as_ref())
             .and_then(|file| super::write(file, &self.progress.state, self.key));
         if let Err(error) = written {
             tracing::warn!(%error, "a backup was interrupted");
             // The reader may have gone.
-            let _ = sender.blocking_send(Err(BackupError::Broken(error.to_string())));
+            let _ = sender.blocking_send(Err(BackupError::Interrupted(error.to_string())));
         }
     }
 }
 
 /// Collects the output into pieces for the reader.
-struct Output<'a> {
-    sender: &'a mpsc::Sender<Sent>,
+struct ChunkWriter<'a> {
+    sender: &'a mpsc::Sender<ChunkResult>,
     piece: Vec<u8>,
 }
 
-impl Write for Output<'_> {
+impl Write for ChunkWriter<'_> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.piece.extend_from_slice(bytes);
-        if self.piece.len() >= PIECE {
+        if self.piece.len() >= CHUNK_BYTES {
             self.flush()?;
         }
         Ok(bytes.len())
@@ -184,11 +195,11 @@ impl Write for Output<'_> {
     }
 }
 
-struct Pieces(mpsc::Receiver<Sent>);
+struct ChunkReceiver(mpsc::Receiver<ChunkResult>);
 
 #[async_trait]
-impl BackupFile for Pieces {
-    async fn next(&mut self) -> Option<Sent> {
+impl BackupFile for ChunkReceiver {
+    async fn next(&mut self) -> Option<ChunkResult> {
         self.0.recv().await
     }
 }

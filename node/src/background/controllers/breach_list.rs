@@ -5,7 +5,7 @@ use super::publish::in_words;
 use crate::breaches::BreachFile;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use passquorum_domain::ports::{BreachList as _, Container, Fence, Mark, NoBreachList};
+use passquorum_domain::ports::{BreachList as _, ChangeMarker, Fence, NoBreachList, StorageContainer};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_rules::controller::published::BreachListId;
@@ -17,17 +17,17 @@ use std::time::SystemTime;
 use tokio::sync::Mutex;
 
 /// When a file was changed, and its length.
-type Stamp = (SystemTime, u64);
+type FileVersion = (SystemTime, u64);
 
-pub struct SharedList {
+pub struct SharedBreachList {
     file: Option<BreachFile>,
     /// The checksum of the file with this stamp. The whole published list takes seconds to read.
-    hashed: Arc<Mutex<Option<(Stamp, BreachListId)>>>,
+    hashed: Arc<Mutex<Option<(FileVersion, BreachListId)>>>,
     /// What each domain's container held when it had this mark, so that it is not read again in each round.
-    checked: Mutex<BTreeMap<ConnectionId, (Mark, BreachListId)>>,
+    checked: Mutex<BTreeMap<ConnectionId, (ChangeMarker, BreachListId)>>,
 }
 
-impl SharedList {
+impl SharedBreachList {
     #[must_use]
     pub fn new(file: Option<BreachFile>) -> Self {
         Self { file, hashed: Arc::default(), checked: Mutex::default() }
@@ -36,7 +36,7 @@ impl SharedList {
     pub(super) async fn share(
         &self,
         connection: ConnectionId,
-        container: &dyn Container,
+        container: &dyn StorageContainer,
         own: Fence,
     ) -> Result<BreachListId, String> {
         let Some(file) = &self.file else {
@@ -91,7 +91,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().join("list");
         let container = Written::default();
-        let shared = SharedList::new(Some(BreachFile(path.clone())));
+        let shared = SharedBreachList::new(Some(BreachFile(path.clone())));
         let share = || shared.share(ConnectionId(uuid::Uuid::nil()), &container, Fence { term: 1, index: 1 });
         assert!(
             share()

@@ -1,10 +1,10 @@
 //! Keeps the signed rules in their container.
 
-use passquorum_domain::ports::{Container, ContainerError, Fence};
+use passquorum_domain::ports::{ContainerError, Fence, StorageContainer};
 use passquorum_domain::types::blob::Blob;
-use passquorum_rules::controller::published::{Published, RuleSet};
+use passquorum_rules::controller::published::{PublishedRules, RuleSet};
 
-pub(super) trait Signer: Sync {
+pub(super) trait RulesSigner: Sync {
     fn sign(&self, text: &str) -> Result<Vec<u8>, String>;
 
     fn has_signed(&self, text: &str, signature: &[u8]) -> bool;
@@ -23,16 +23,16 @@ pub(super) fn in_words(error: ContainerError) -> String {
 /// Writes the rules unless the container has them. Once in each term it writes all the same, so that the fence keeps
 /// former leaders out. A new document is issued no earlier than `earliest`, and later than the one that it replaces.
 pub(super) async fn publish(
-    container: &dyn Container,
+    container: &dyn StorageContainer,
     own: Fence,
     rules: &RuleSet,
     earliest: u64,
-    signer: &dyn Signer,
-) -> Result<Published, String> {
+    signer: &dyn RulesSigner,
+) -> Result<PublishedRules, String> {
     let held = container.read().await.map_err(in_words)?;
     let seen = held.as_ref().map(|held| held.fence);
     let is_signed = |text: &str, signature: &[u8]| signer.has_signed(text, signature);
-    let found = held.and_then(|held| Published::read(held.document.as_bytes(), is_signed).ok());
+    let found = held.and_then(|held| PublishedRules::read(held.document.as_bytes(), is_signed).ok());
     let issued = earliest.max(found.as_ref().map_or(0, |found| found.issued.saturating_add(1)));
     if let Some(found) =
         found.filter(|found| found.rules == *rules && seen.is_some_and(|seen| seen.term == own.term))
@@ -43,7 +43,7 @@ pub(super) async fn publish(
     container.swap(seen, own, &Blob::from(document.into_bytes())).await.map_err(in_words)?;
     let version = rules.version();
     tracing::info!(container = rules.container, %version, fence = %own, "wrote the password rules for the domain controllers");
-    Ok(Published { issued, version, rules: rules.clone() })
+    Ok(PublishedRules { issued, version, rules: rules.clone() })
 }
 
 #[cfg(test)]
@@ -52,21 +52,21 @@ pub(super) mod tests {
     use async_trait::async_trait;
     use passquorum_domain::config::passwords::no_rules;
     use passquorum_domain::directory::DistinguishedName;
-    use passquorum_domain::ports::Held;
+    use passquorum_domain::ports::ContainerContent;
     use passquorum_domain::types::ids::RealmId;
-    use passquorum_rules::controller::published::OnFailure;
+    use passquorum_rules::controller::published::FailureMode;
     use sha2::{Digest as _, Sha256};
     use std::sync::Mutex;
 
     /// A container in memory, with each content that it has had.
     #[derive(Default)]
     pub(in crate::background::controllers) struct Written(
-        pub(in crate::background::controllers) Mutex<Vec<Held>>,
+        pub(in crate::background::controllers) Mutex<Vec<ContainerContent>>,
     );
 
     #[async_trait]
-    impl Container for Written {
-        async fn read(&self) -> Result<Option<Held>, ContainerError> {
+    impl StorageContainer for Written {
+        async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
             Ok(self.0.lock().unwrap().last().cloned())
         }
 
@@ -82,14 +82,14 @@ pub(super) mod tests {
             document: &Blob,
         ) -> Result<(), ContainerError> {
             fence.may_replace(seen)?;
-            self.0.lock().unwrap().push(Held { fence, document: document.clone() });
+            self.0.lock().unwrap().push(ContainerContent { fence, document: document.clone() });
             Ok(())
         }
     }
 
     struct Checksum;
 
-    impl Signer for Checksum {
+    impl RulesSigner for Checksum {
         fn sign(&self, text: &str) -> Result<Vec<u8>, String> {
             Ok(Sha256::digest(text).to_vec())
         }
@@ -104,7 +104,7 @@ pub(super) mod tests {
     {
         let container = Written::default();
         let open = no_rules(RealmId(uuid::Uuid::nil()), &DistinguishedName::parse("CN=rules,DC=x").unwrap());
-        let closed = RuleSet { on_failure: OnFailure::Closed, ..open.clone() };
+        let closed = RuleSet { on_failure: FailureMode::Closed, ..open.clone() };
         let issued = async |term, index, rules: &RuleSet, clock| {
             publish(&container, Fence { term, index }, rules, clock, &Checksum)
                 .await

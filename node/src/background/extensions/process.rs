@@ -11,41 +11,41 @@ use tokio::time::timeout;
 
 /// The limits of a process.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Bounds {
+pub(super) struct ProcessLimits {
     pub(super) deadline: Duration,
     /// The most output, in bytes.
     pub(super) output: usize,
 }
 
 /// How many bytes of standard error are kept: the last ones.
-const ASIDE: usize = 16 * 1024;
+const MAX_STDERR_BYTES: usize = 16 * 1024;
 /// How long to read standard error after the process has ended. A child that left the process group may still hold
 /// the other end.
-const LINGER: Duration = Duration::from_millis(200);
+const STDERR_DRAIN_TIMEOUT: Duration = Duration::from_millis(200);
 
 #[derive(Debug)]
-pub(super) struct Ended {
+pub(super) struct ProcessOutput {
     pub(super) status: ExitStatus,
     pub(super) output: Vec<u8>,
 }
 
 /// Why a process did not end by itself.
 #[derive(Debug, thiserror::Error)]
-pub(super) enum Cut {
+pub(super) enum ProcessError {
     #[error("it cannot be started: {0}")]
-    NotStarted(io::Error),
+    Spawn(io::Error),
     #[error("it did not finish in time")]
-    TooLong,
+    Timeout,
     #[error("it printed too much output")]
-    TooMuch,
+    OutputTooLarge,
     #[error("its output cannot be read: {0}")]
-    Broken(#[from] io::Error),
+    Io(#[from] io::Error),
 }
 
 /// The process group: all children, except those that left the group.
-struct Group(Option<Pid>);
+struct ProcessGroup(Option<Pid>);
 
-impl Group {
+impl ProcessGroup {
     fn of(child: &Child) -> Self {
         Self(child.id().and_then(|id| i32::try_from(id).ok()).and_then(Pid::from_raw))
     }
@@ -59,14 +59,18 @@ impl Group {
 }
 
 /// Also ends the group when the caller stops waiting.
-impl Drop for Group {
+impl Drop for ProcessGroup {
     fn drop(&mut self) {
         self.end();
     }
 }
 
 /// Runs a command on `input` to its end. Also returns what it wrote to standard error, however it ended.
-pub(super) async fn run(command: Command, input: &[u8], bounds: Bounds) -> (Result<Ended, Cut>, String) {
+pub(super) async fn run(
+    command: Command,
+    input: &[u8],
+    bounds: ProcessLimits,
+) -> (Result<ProcessOutput, ProcessError>, String) {
     let mut aside = Vec::new();
     let ended = follow(command, input, bounds, &mut aside).await;
     (ended, String::from_utf8_lossy(&aside).into_owned())
@@ -76,18 +80,18 @@ pub(super) async fn run(command: Command, input: &[u8], bounds: Bounds) -> (Resu
 /// Returns `false` at the end.
 async fn overhear(pipe: &mut Option<ChildStderr>, aside: &mut Vec<u8>) -> bool {
     let Some(pipe) = pipe else { return false };
-    aside.reserve(ASIDE);
+    aside.reserve(MAX_STDERR_BYTES);
     let heard = pipe.read_buf(aside).await;
-    aside.drain(..aside.len().saturating_sub(ASIDE));
+    aside.drain(..aside.len().saturating_sub(MAX_STDERR_BYTES));
     matches!(heard, Ok(1..))
 }
 
 async fn follow(
     mut command: Command,
     input: &[u8],
-    bounds: Bounds,
+    bounds: ProcessLimits,
     aside: &mut Vec<u8>,
-) -> Result<Ended, Cut> {
+) -> Result<ProcessOutput, ProcessError> {
     // The process gets only the variables that the caller set, and none of the node's environment.
     let given = command.as_std().get_envs();
     let given: Vec<_> =
@@ -103,8 +107,8 @@ async fn follow(
         .stderr(Stdio::piped())
         .process_group(0)
         .kill_on_drop(true);
-    let mut child = command.spawn().map_err(Cut::NotStarted)?;
-    let group = Group::of(&child);
+    let mut child = command.spawn().map_err(ProcessError::Spawn)?;
+    let group = ProcessGroup::of(&child);
     let stdin = child.stdin.take();
     let stdout = child.stdout.take();
     let mut stderr = child.stderr.take();
@@ -120,19 +124,19 @@ async fn follow(
             let most = u64::try_from(bounds.output).unwrap_or(u64::MAX).saturating_add(1);
             stdout.take(most).read_to_end(&mut heard).await?;
         }
-        if heard.len() > bounds.output { Err(Cut::TooMuch) } else { Ok(heard) }
+        if heard.len() > bounds.output { Err(ProcessError::OutputTooLarge) } else { Ok(heard) }
     };
     let end = async {
         let mut hear = pin!(hear);
         tokio::select! {
             heard = &mut hear => {
                 let output = heard?;
-                Ok(Ended { status: child.wait().await?, output })
+                Ok(ProcessOutput { status: child.wait().await?, output })
             }
             status = child.wait() => {
                 // Child processes may still hold the other end of its output.
                 group.end();
-                Ok(Ended { status: status?, output: hear.await? })
+                Ok(ProcessOutput { status: status?, output: hear.await? })
             }
         }
     };
@@ -148,13 +152,13 @@ async fn follow(
         let mut work = pin!(timeout(bounds.deadline, work));
         loop {
             tokio::select! {
-                ended = &mut work => break ended.unwrap_or(Err(Cut::TooLong)),
+                ended = &mut work => break ended.unwrap_or(Err(ProcessError::Timeout)),
                 true = overhear(&mut stderr, aside) => {}
             }
         }
     };
     drop(group);
-    let _ = timeout(LINGER, async { while overhear(&mut stderr, aside).await {} }).await;
+    let _ = timeout(STDERR_DRAIN_TIMEOUT, async { while overhear(&mut stderr, aside).await {} }).await;
     ended
 }
 
@@ -162,15 +166,15 @@ async fn follow(
 mod tests {
     use super::*;
 
-    const PATIENT: Bounds = Bounds { deadline: Duration::from_secs(60), output: 1000 };
+    const PATIENT: ProcessLimits = ProcessLimits { deadline: Duration::from_secs(60), output: 1000 };
 
-    async fn run_shell(script: &str, bounds: Bounds) -> (Result<Ended, Cut>, String) {
+    async fn run_shell(script: &str, bounds: ProcessLimits) -> (Result<ProcessOutput, ProcessError>, String) {
         let mut command = Command::new("/bin/sh");
         command.args(["-c", script]);
         run(command, b"told", bounds).await
     }
 
-    async fn shell(script: &str, bounds: Bounds) -> Result<Ended, Cut> {
+    async fn shell(script: &str, bounds: ProcessLimits) -> Result<ProcessOutput, ProcessError> {
         run_shell(script, bounds).await.0
     }
 
@@ -184,14 +188,14 @@ mod tests {
 
     #[tokio::test]
     async fn one_that_never_answers_is_cut_off() {
-        let bounds = Bounds { deadline: Duration::from_millis(50), ..PATIENT };
-        assert!(matches!(shell("sleep 600", bounds).await, Err(Cut::TooLong)));
-        assert!(matches!(shell("exec >&-; sleep 600", bounds).await, Err(Cut::TooLong)));
+        let bounds = ProcessLimits { deadline: Duration::from_millis(50), ..PATIENT };
+        assert!(matches!(shell("sleep 600", bounds).await, Err(ProcessError::Timeout)));
+        assert!(matches!(shell("exec >&-; sleep 600", bounds).await, Err(ProcessError::Timeout)));
     }
 
     #[tokio::test]
     async fn one_that_floods_is_cut_off() {
-        assert!(matches!(shell("yes", PATIENT).await, Err(Cut::TooMuch)));
+        assert!(matches!(shell("yes", PATIENT).await, Err(ProcessError::OutputTooLarge)));
     }
 
     /// The child keeps the output open, so reading ends only when the child ends.
@@ -203,7 +207,7 @@ mod tests {
 
     #[tokio::test]
     async fn one_that_is_not_there_is_not_started() {
-        assert!(matches!(run(Command::new("/nowhere"), b"", PATIENT).await.0, Err(Cut::NotStarted(_))));
+        assert!(matches!(run(Command::new("/nowhere"), b"", PATIENT).await.0, Err(ProcessError::Spawn(_))));
     }
 
     #[tokio::test]
@@ -212,7 +216,7 @@ mod tests {
             assert!(run_shell(script, PATIENT).await.1.starts_with("why\n"), "{script}");
         }
         let (_, much) = run_shell("seq 100000 >&2; echo end >&2", PATIENT).await;
-        assert!(much.len() == ASIDE && much.ends_with("100000\nend\n"), "{} bytes", much.len());
+        assert!(much.len() == MAX_STDERR_BYTES && much.ends_with("100000\nend\n"), "{} bytes", much.len());
     }
 
     /// Like an SSH connection that stays open for later use.

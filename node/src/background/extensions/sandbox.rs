@@ -7,7 +7,7 @@
 //! and `debug(value)` are for administrators and change nothing.
 
 use passquorum_domain::policy::workflow::{CustomActivity, Identifier};
-use passquorum_domain::ports::{Answered, Phase, Printed, ScriptFault, ScriptInput};
+use passquorum_domain::ports::{ScriptError, ScriptInput, ScriptLog, ScriptOutput, ScriptPhase};
 use rhai::packages::{Package as _, StandardPackage};
 use rhai::{AST, Array, Dynamic, Engine, EvalAltResult, FLOAT, ImmutableString, Map, Position, Scope};
 use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
@@ -19,30 +19,30 @@ use std::io::{self, Read as _, Write as _};
 use std::rc::Rc;
 
 /// The command of this program that runs a script.
-pub(crate) const VERB: &str = "run-script";
+pub(crate) const SCRIPT_SUBCOMMAND: &str = "run-script";
 
 /// Takes a few tens of milliseconds.
-const OPERATIONS: u64 = 500_000;
-const CALLS: usize = 24;
-const NESTING: usize = 32;
-const VARIABLES: usize = 200;
-const FUNCTIONS: usize = 50;
-const TEXT: usize = 20_000;
-const ITEMS: usize = 1_000;
+const MAX_OPERATIONS: u64 = 500_000;
+const MAX_CALL_DEPTH: usize = 24;
+const MAX_EXPR_DEPTH: usize = 32;
+const MAX_VARIABLES: usize = 200;
+const MAX_FUNCTIONS: usize = 50;
+const MAX_STRING_LEN: usize = 20_000;
+const MAX_COLLECTION_LEN: usize = 1_000;
 /// The limit of the whole process. The engine alone takes a few MiB.
-const MEMORY: u64 = 512 * 1024 * 1024;
+const MAX_MEMORY_BYTES: u64 = 512 * 1024 * 1024;
 /// The limit of the input.
-const INPUT: u64 = 1024 * 1024;
+const MAX_INPUT_BYTES: u64 = 1024 * 1024;
 
 /// The input of the process.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Job<'a> {
+pub(crate) struct SandboxInput<'a> {
     script: Cow<'a, str>,
     /// Missing when the script is only to be parsed.
     told: Option<Cow<'a, ScriptInput>>,
 }
 
-impl<'a> Job<'a> {
+impl<'a> SandboxInput<'a> {
     pub(super) fn reading(script: &'a str) -> Self {
         Self { script: script.into(), told: None }
     }
@@ -53,7 +53,7 @@ impl<'a> Job<'a> {
 }
 
 /// The output of the process: the result, and what the script printed.
-pub(super) type SandboxOutput = (Result<Answered, ScriptFault>, Printed);
+pub(super) type SandboxOutput = (Result<ScriptOutput, ScriptError>, ScriptLog);
 
 /// Does the one job of this process.
 ///
@@ -62,8 +62,8 @@ pub(super) type SandboxOutput = (Result<Answered, ScriptFault>, Printed);
 pub(crate) fn serve() -> io::Result<()> {
     bound_memory();
     let mut input = Vec::new();
-    io::stdin().take(INPUT).read_to_end(&mut input)?;
-    let job: Job<'_> = serde_json::from_slice(&input)?;
+    io::stdin().take(MAX_INPUT_BYTES).read_to_end(&mut input)?;
+    let job: SandboxInput<'_> = serde_json::from_slice(&input)?;
     let said = serde_json::to_vec(&said(&job.script, job.told.as_deref()))?;
     io::stdout().write_all(&said)
 }
@@ -71,7 +71,7 @@ pub(crate) fn serve() -> io::Result<()> {
 /// If the host does not let a process limit itself, only the engine's own limits apply.
 fn bound_memory() {
     let present = getrlimit(Resource::As);
-    let least = present.maximum.map_or(MEMORY, |most| most.min(MEMORY));
+    let least = present.maximum.map_or(MAX_MEMORY_BYTES, |most| most.min(MAX_MEMORY_BYTES));
     let _ = setrlimit(Resource::As, Rlimit { current: Some(least), maximum: Some(least) });
 }
 
@@ -85,9 +85,9 @@ fn said(script: &str, told: Option<&ScriptInput>) -> SandboxOutput {
 fn answer(
     script: &str,
     told: Option<&ScriptInput>,
-    printed: &Rc<RefCell<Printed>>,
-) -> Result<Answered, ScriptFault> {
-    let answered = Rc::new(RefCell::new(Answered::default()));
+    printed: &Rc<RefCell<ScriptLog>>,
+) -> Result<ScriptOutput, ScriptError> {
+    let answered = Rc::new(RefCell::new(ScriptOutput::default()));
     let mut engine = engine(&answered, told.map(|told| told.phase));
     let_print(&mut engine, printed);
     let ast = engine.compile(script).map_err(|error| {
@@ -96,9 +96,9 @@ fn answer(
         fault(place, kind.to_string())
     })?;
     has_a_phase(&ast)?;
-    let Some(told) = told else { return Ok(Answered::default()) };
+    let Some(told) = told else { return Ok(ScriptOutput::default()) };
     if !handles(&ast, told.phase) {
-        return Ok(Answered::default());
+        return Ok(ScriptOutput::default());
     }
     let run = rhai::serde::to_dynamic(told).map_err(|error| explain(&error))?;
     let ended = engine.call_fn::<Dynamic>(&mut Scope::new(), &ast, told.phase.name(), (run,));
@@ -109,13 +109,13 @@ fn answer(
     }
 }
 
-fn handles(ast: &AST, phase: Phase) -> bool {
+fn handles(ast: &AST, phase: ScriptPhase) -> bool {
     ast.iter_functions().any(|function| function.name == phase.name() && function.params.len() == 1)
 }
 
 /// Finds misspelt function names: such a script would never be called.
-fn has_a_phase(ast: &AST) -> Result<(), ScriptFault> {
-    let phases = [Phase::PreLoad, Phase::PostLoad, Phase::PreExecuting];
+fn has_a_phase(ast: &AST) -> Result<(), ScriptError> {
+    let phases = [ScriptPhase::PreLoad, ScriptPhase::PostLoad, ScriptPhase::PreExecuting];
     if phases.into_iter().any(|phase| handles(ast, phase)) {
         return Ok(());
     }
@@ -124,7 +124,7 @@ fn has_a_phase(ast: &AST) -> Result<(), ScriptFault> {
 }
 
 /// An engine with only the functions that are registered here.
-fn engine(answered: &Rc<RefCell<Answered>>, phase: Option<Phase>) -> Engine {
+fn engine(answered: &Rc<RefCell<ScriptOutput>>, phase: Option<ScriptPhase>) -> Engine {
     let mut engine = Engine::new_raw();
     engine.register_global_module(StandardPackage::new().as_shared_module());
     // A function called by a name from a value could reveal that value in an error message.
@@ -136,28 +136,28 @@ fn engine(answered: &Rc<RefCell<Answered>>, phase: Option<Phase>) -> Engine {
     engine.register_fn("sleep", |_: f64| misused("a script cannot sleep"));
     engine
         .set_strict_variables(true)
-        .set_max_operations(OPERATIONS)
-        .set_max_call_levels(CALLS)
-        .set_max_expr_depths(NESTING, NESTING)
-        .set_max_variables(VARIABLES)
-        .set_max_functions(FUNCTIONS)
-        .set_max_string_size(TEXT.max(CustomActivity::LONGEST_SCRIPT))
-        .set_max_array_size(ITEMS)
-        .set_max_map_size(ITEMS);
+        .set_max_operations(MAX_OPERATIONS)
+        .set_max_call_levels(MAX_CALL_DEPTH)
+        .set_max_expr_depths(MAX_EXPR_DEPTH, MAX_EXPR_DEPTH)
+        .set_max_variables(MAX_VARIABLES)
+        .set_max_functions(MAX_FUNCTIONS)
+        .set_max_string_size(MAX_STRING_LEN.max(CustomActivity::MAX_SCRIPT_LEN))
+        .set_max_array_size(MAX_COLLECTION_LEN)
+        .set_max_map_size(MAX_COLLECTION_LEN);
     let own = Rc::clone(answered);
     engine.register_fn("show", move |text: ImmutableString| -> Result<(), Box<EvalAltResult>> {
-        if phase != Some(Phase::PreLoad) {
+        if phase != Some(ScriptPhase::PreLoad) {
             return misused("the page is already displayed; call show in pre_load");
         }
         let answered = &mut own.borrow_mut();
         answered.show.push(text.into());
-        if length(answered) > Answered::LONGEST { misused("it prints too much") } else { Ok(()) }
+        if length(answered) > ScriptOutput::MAX_TEXT_BYTES { misused("it prints too much") } else { Ok(()) }
     });
     let own = Rc::clone(answered);
     engine.register_fn(
         "set",
         move |name: ImmutableString, value: Dynamic| -> Result<(), Box<EvalAltResult>> {
-            if phase == Some(Phase::PreLoad) {
+            if phase == Some(ScriptPhase::PreLoad) {
                 return misused(
                     "no value can be set before the page is displayed; call set in post_load or later",
                 );
@@ -181,7 +181,7 @@ fn engine(answered: &Rc<RefCell<Answered>>, phase: Option<Phase>) -> Engine {
 
 /// Records what a script prints, with the line number. The engine's own hook for `print` does not know the line. So
 /// `print` is registered for each type that the package covers, and [`Dynamic`] covers the rest.
-fn let_print(engine: &mut Engine, printed: &Rc<RefCell<Printed>>) {
+fn let_print(engine: &mut Engine, printed: &Rc<RefCell<ScriptLog>>) {
     for value in [
         TypeId::of::<ImmutableString>(),
         TypeId::of::<char>(),
@@ -203,30 +203,30 @@ fn let_print(engine: &mut Engine, printed: &Rc<RefCell<Printed>>) {
     engine.on_debug(move |text, _, place| own.borrow_mut().add(place.line().unwrap_or(0), text));
 }
 
-fn length(answered: &Answered) -> usize {
+fn length(answered: &ScriptOutput) -> usize {
     answered.show.iter().map(String::len).sum()
 }
 
 /// Misuse of a function of this file. A script cannot create this value itself.
 #[derive(Clone)]
-struct Misuse(&'static str);
+struct ScriptUsageError(&'static str);
 
 fn misused(why: &'static str) -> Result<(), Box<EvalAltResult>> {
-    Err(Box::new(EvalAltResult::ErrorRuntime(Dynamic::from(Misuse(why)), Position::NONE)))
+    Err(Box::new(EvalAltResult::ErrorRuntime(Dynamic::from(ScriptUsageError(why)), Position::NONE)))
 }
 
-fn fault(place: Position, message: impl Into<String>) -> ScriptFault {
+fn fault(place: Position, message: impl Into<String>) -> ScriptError {
     let line = place.line().unwrap_or(0);
     let column = place.position().unwrap_or(0);
-    ScriptFault { line, column, message: message.into() }
+    ScriptError { line, column, message: message.into() }
 }
 
 /// Describes an error and its place without any value, so that no data of the user gets into a log.
-fn explain(error: &EvalAltResult) -> ScriptFault {
+fn explain(error: &EvalAltResult) -> ScriptError {
     let message = match error {
         EvalAltResult::ErrorInFunctionCall(_, _, inner, _) => return explain(inner),
-        EvalAltResult::ErrorRuntime(value, _) => match value.clone().try_cast::<Misuse>() {
-            Some(Misuse(why)) => why,
+        EvalAltResult::ErrorRuntime(value, _) => match value.clone().try_cast::<ScriptUsageError>() {
+            Some(ScriptUsageError(why)) => why,
             None => "it raised an error",
         },
         EvalAltResult::ErrorTooManyOperations(_) => "it runs too long",

@@ -6,18 +6,18 @@ use passquorum_domain::config::{HistoryDatabase, RealmConfig};
 use passquorum_domain::ports::Consensus as _;
 use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::ports::history_admin::{
-    HistoryAdmin, HistoryStatus, MoveStep, PresentDatabase, StoreStatus, StoreVerification,
+    CurrentDatabase, HistoryAdmin, HistoryStatus, MoveStep, StoreStatus, StoreVerification,
 };
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_history::{Gaps, Postgres, Store, copy_entries, copy_users, verify};
+use passquorum_history::{GapPolicy, HistoryStore, PostgresStore, copy_entries, copy_users, verify};
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::time::Instant;
 
 /// How long one step of a move copies entries.
-const STEP: Duration = Duration::from_secs(15);
+const MOVE_STEP_DURATION: Duration = Duration::from_secs(15);
 
-async fn status_of(store: &dyn Store, filled: Result<()>) -> StoreStatus {
+async fn status_of(store: &dyn HistoryStore, filled: Result<()>) -> StoreStatus {
     let extent = store.extent().await;
     let problem = filled.err().or_else(|| extent.clone().err()).map(|error| error.0);
     StoreStatus { location: store.location(), extent: extent.ok(), problem }
@@ -35,7 +35,7 @@ impl NodeHistory {
     }
 
     /// An embedded store only appends, so it cannot take the older entries of a database.
-    async fn check_embedded_has_all_of(&self, database: &Postgres) -> Result<()> {
+    async fn check_embedded_has_all_of(&self, database: &PostgresStore) -> Result<()> {
         self.expire(database).await?;
         match (database.extent().await?.first, self.embedded.extent().await?.first) {
             (Some(there), Some(here)) if there.seq < here.seq => Err(HistoryError(format!(
@@ -88,12 +88,12 @@ impl HistoryAdmin for NodeHistory {
         Ok(users.into_iter().filter(|user| is_meant(&user.name)).map(|user| user.subject).collect())
     }
 
-    async fn copy_to(&self, target: Option<&HistoryDatabase>, present: PresentDatabase) -> Result<MoveStep> {
+    async fn copy_to(&self, target: Option<&HistoryDatabase>, present: CurrentDatabase) -> Result<MoveStep> {
         self.catch_up().await?;
-        let needs_all = matches!(present, PresentDatabase::Needed);
+        let needs_all = matches!(present, CurrentDatabase::Needed);
         let present = match present {
-            PresentDatabase::Needed => self.database().map_err(or_abandon)?,
-            PresentDatabase::Abandoned => None,
+            CurrentDatabase::Needed => self.database().map_err(or_abandon)?,
+            CurrentDatabase::Abandoned => None,
         };
         let Some(target) = target else {
             if let Some(present) = present {
@@ -107,7 +107,7 @@ impl HistoryAdmin for NodeHistory {
         // A new password for the same database is a move too, and the old password may not work any more.
         let present = present.filter(|present| present.location() != target.label());
         let target = self.open(target, self.config()?.general.personal_data)?;
-        let mut sources: Vec<&dyn Store> = Vec::new();
+        let mut sources: Vec<&dyn HistoryStore> = Vec::new();
         if let Some(present) = &present {
             // After a restore it has older entries than the embedded stores, so it comes first.
             present.head().await.map_err(or_abandon)?;
@@ -117,9 +117,9 @@ impl HistoryAdmin for NodeHistory {
         let begun = Instant::now();
         let mut copied = 0;
         for source in &sources {
-            while let Some(taken) = copy_entries(*source, &target, Gaps::Cross).await? {
+            while let Some(taken) = copy_entries(*source, &target, GapPolicy::Skip).await? {
                 copied += taken;
-                if begun.elapsed() > STEP {
+                if begun.elapsed() > MOVE_STEP_DURATION {
                     return Ok(MoveStep { copied, done: false });
                 }
             }

@@ -4,12 +4,12 @@ use super::Result;
 use futures::future::join_all;
 use passquorum_domain::ports::history::HistoryError;
 use passquorum_domain::ports::{Consensus as _, Vault};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, NodeId};
 use passquorum_domain::types::time::Span;
-use passquorum_history::{Embedded, Head, Keys, Row, Store as _, peer};
+use passquorum_history::{EmbeddedStore, EntryRow, HistoryKeys, HistoryStore as _, StoreHead, peer};
 use passquorum_raft::Cluster;
 use passquorum_sites_engine::audit::audit_text;
 use std::cell::LazyCell;
@@ -21,13 +21,13 @@ use std::time::Duration;
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 
-pub(super) const BATCH: usize = 1_000;
+pub(super) const BATCH_SIZE: usize = 1_000;
 /// How long a node waits for a voter that does not answer and may have the missing entries.
 const VOTER_TIMEOUT: Duration = Duration::from_secs(60);
 /// The same while the window has every record. A voter then adds only the users who have left.
-const SHORT_PATIENCE: Duration = Duration::from_secs(5);
+const SHORT_VOTER_TIMEOUT: Duration = Duration::from_secs(5);
 /// The history leaves this much of the disk to Raft.
-const RESERVE: u64 = 256 << 20;
+const RESERVED_DISK_BYTES: u64 = 256 << 20;
 
 pub enum FillProgress {
     Done,
@@ -36,36 +36,36 @@ pub enum FillProgress {
     Waiting,
 }
 
-pub struct Filler {
+pub struct HistoryFiller {
     cluster: Arc<Cluster>,
     vault: Arc<dyn Vault>,
-    embedded: Arc<Embedded>,
+    embedded: Arc<EmbeddedStore>,
     /// A folder on the disk of the store. None for a store in memory.
     disk: Option<PathBuf>,
-    copying: Mutex<Copying>,
+    copying: Mutex<CopyState>,
     copied: AtomicU64,
 }
 
 /// The state of a copy from a voter.
 #[derive(Default)]
-struct Copying {
+struct CopyState {
     source: Option<NodeId>,
     waiting_since: Option<Instant>,
 }
 
 /// Where a store goes on.
-enum Next {
+enum ResumePoint {
     /// With the records of the window after this number.
     After(u64),
     /// The window does not reach back to the store's end, or the store is empty.
     Gap,
 }
 
-fn next(state: &State, head: Option<&Head>) -> Next {
-    let Some(head) = head else { return Next::Gap };
+fn next(state: &RealmState, head: Option<&StoreHead>) -> ResumePoint {
+    let Some(head) = head else { return ResumePoint::Gap };
     let is_linked = |record: &AuditRecord| head.hash == record.hash || head.hash == record.previous;
     if state.audit_after(head.seq.saturating_sub(1)).next().is_some_and(is_linked) {
-        return Next::After(head.seq);
+        return ResumePoint::After(head.seq);
     }
     let is_later_fork = |record: &&AuditRecord| {
         matches!(record.event, AuditEvent::RealmRestored { .. } | AuditEvent::RealmRecovered { .. })
@@ -73,10 +73,10 @@ fn next(state: &State, head: Option<&Head>) -> Next {
             && record.seq <= head.seq
     };
     match state.audit().find(is_later_fork) {
-        Some(fork) => Next::After(fork.seq.saturating_sub(1)),
+        Some(fork) => ResumePoint::After(fork.seq.saturating_sub(1)),
         // After a start the state is behind the store until the log is applied.
-        None if state.totals().audit_seq <= head.seq => Next::After(head.seq),
-        None => Next::Gap,
+        None if state.totals().audit_seq <= head.seq => ResumePoint::After(head.seq),
+        None => ResumePoint::Gap,
     }
 }
 
@@ -89,7 +89,7 @@ fn users_of(record: &AuditRecord) -> impl Iterator<Item = KeyedHash> {
 }
 
 /// The next rows of the window. The window keeps the details of an erased user, so they are left out here.
-fn rows(state: &State, after: u64, vault: &dyn Vault, keys: &Keys) -> Result<Vec<Row>> {
+fn rows(state: &RealmState, after: u64, vault: &dyn Vault, keys: &HistoryKeys) -> Result<Vec<EntryRow>> {
     let erased = LazyCell::new(|| -> BTreeMap<KeyedHash, u64> {
         let erasures = state.audit().filter(|record| matches!(record.event, AuditEvent::PersonErased));
         erasures.filter_map(|record| Some((record.subject?, record.seq))).collect()
@@ -106,15 +106,15 @@ fn rows(state: &State, after: u64, vault: &dyn Vault, keys: &Keys) -> Result<Vec
         }
         keys.row(entry)
     };
-    state.audit_after(after).take(BATCH).map(row).collect()
+    state.audit_after(after).take(BATCH_SIZE).map(row).collect()
 }
 
-impl Filler {
+impl HistoryFiller {
     #[must_use]
     pub fn new(
         cluster: Arc<Cluster>,
         vault: Arc<dyn Vault>,
-        embedded: Arc<Embedded>,
+        embedded: Arc<EmbeddedStore>,
         disk: Option<PathBuf>,
     ) -> Self {
         Self { cluster, vault, embedded, disk, copying: Mutex::default(), copied: AtomicU64::default() }
@@ -137,9 +137,9 @@ impl Filler {
             return Ok(FillProgress::Done);
         };
         let after = match next(&state, head.as_ref()) {
-            Next::After(seq) if seq >= state.totals().audit_seq => return Ok(FillProgress::Done),
-            Next::After(seq) => seq,
-            Next::Gap => {
+            ResumePoint::After(seq) if seq >= state.totals().audit_seq => return Ok(FillProgress::Done),
+            ResumePoint::After(seq) => seq,
+            ResumePoint::Gap => {
                 self.prepare(&state).await?;
                 match self.copy(&mut copying, head.as_ref(), first).await? {
                     FillProgress::Done => head.as_ref().map_or(0, |head| head.seq),
@@ -148,14 +148,14 @@ impl Filler {
             }
         };
         self.prepare(&state).await?;
-        *copying = Copying::default();
+        *copying = CopyState::default();
         let vault = Arc::clone(&self.vault);
         let (made, taken) =
             self.embedded.append_made(head, move |keys| rows(&state, after, &*vault, keys)).await?;
-        Ok(if made == BATCH && taken > 0 { FillProgress::More } else { FillProgress::Done })
+        Ok(if made == BATCH_SIZE && taken > 0 { FillProgress::More } else { FillProgress::Done })
     }
 
-    async fn prepare(&self, state: &State) -> Result<()> {
+    async fn prepare(&self, state: &RealmState) -> Result<()> {
         self.check_room()?;
         if state.level() >= FeatureLevel::EIGHTH { self.embedded.raise_format().await } else { Ok(()) }
     }
@@ -163,24 +163,26 @@ impl Filler {
     pub(super) fn check_room(&self) -> Result<()> {
         let Some(folder) = &self.disk else { return Ok(()) };
         match rustix::fs::statvfs(folder) {
-            Ok(disk) if disk.f_bavail.saturating_mul(disk.f_frsize) < RESERVE => Err(HistoryError(format!(
-                "less than {} MiB are free in {}; the history pauses until there is room",
-                RESERVE >> 20,
-                folder.display()
-            ))),
+            Ok(disk) if disk.f_bavail.saturating_mul(disk.f_frsize) < RESERVED_DISK_BYTES => {
+                Err(HistoryError(format!(
+                    "less than {} MiB are free in {}; the history pauses until there is room",
+                    RESERVED_DISK_BYTES >> 20,
+                    folder.display()
+                )))
+            }
             _ => Ok(()),
         }
     }
 
-    async fn entries_of(&self, voter: NodeId, head: Option<&Head>) -> Option<Vec<Row>> {
+    async fn entries_of(&self, voter: NodeId, head: Option<&StoreHead>) -> Option<Vec<EntryRow>> {
         peer::entries(head.cloned(), |question| self.cluster.ask_history(voter, question)).await
     }
 
     /// Refuses if a voter's store reaches back further than this node's. Stores expire at different times, so a day does not count.
     pub(super) async fn check_reach(&self) -> Result<()> {
-        let Some(own) = self.embedded.rows(0, 1).await?.first().map(Row::mark) else { return Ok(()) };
+        let Some(own) = self.embedded.rows(0, 1).await?.first().map(EntryRow::mark) else { return Ok(()) };
         for voter in self.cluster.history_sources() {
-            let first = self.entries_of(voter, None).await.and_then(|rows| rows.first().map(Row::mark));
+            let first = self.entries_of(voter, None).await.and_then(|rows| rows.first().map(EntryRow::mark));
             if first.is_some_and(|first| own.at.since(first.at) > Span::days(1)) {
                 return Err(HistoryError(format!(
                     "node {voter} has older entries than this node; move the history there"
@@ -192,7 +194,12 @@ impl Filler {
 
     /// Copies one batch from the voter whose store reaches back furthest. Returns `Done` if no voter can help.
     /// `first` is the first record of the window.
-    async fn copy(&self, copying: &mut Copying, head: Option<&Head>, first: u64) -> Result<FillProgress> {
+    async fn copy(
+        &self,
+        copying: &mut CopyState,
+        head: Option<&StoreHead>,
+        first: u64,
+    ) -> Result<FillProgress> {
         if let Some(source) = copying.source
             && let Some(rows) = self.entries_of(source, head).await
             && rows.first().is_some_and(|row| row.follows(head))
@@ -208,7 +215,7 @@ impl Filler {
             Some((begin, voter, rows))
         });
         let best = offers.filter(|((_, seq), ..)| *seq <= first).min_by_key(|(begin, ..)| *begin);
-        let patience = if first == 1 { SHORT_PATIENCE } else { VOTER_TIMEOUT };
+        let patience = if first == 1 { SHORT_VOTER_TIMEOUT } else { VOTER_TIMEOUT };
         let is_whole = best.as_ref().is_some_and(|((has_gap, _), ..)| !has_gap);
         if !is_whole
             && !have_all_answered
@@ -231,7 +238,7 @@ impl Filler {
         self.take(head, rows).await
     }
 
-    async fn take(&self, head: Option<&Head>, rows: Vec<Row>) -> Result<FillProgress> {
+    async fn take(&self, head: Option<&StoreHead>, rows: Vec<EntryRow>) -> Result<FillProgress> {
         let taken = self.embedded.append(head.cloned(), rows).await?;
         self.copied.fetch_add(taken, Ordering::Relaxed);
         Ok(if taken > 0 { FillProgress::More } else { FillProgress::Done })

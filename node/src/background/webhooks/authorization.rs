@@ -1,26 +1,26 @@
 //! The header `Authorization` of a webhook: the stored value, or a token by client credentials.
 
-use super::{NotTaken, WebhookSender};
+use super::{WebhookSendError, WebhookSender};
 use http::HeaderValue;
 use passquorum_domain::ports::Vault as _;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::webhook::Webhook;
-use passquorum_factors::oauth::{AccessTokens, ClientCredentials};
+use passquorum_factors::oauth::{AccessTokenCache, ClientCredentials};
 use zeroize::Zeroizing;
 
 impl WebhookSender {
     pub(super) async fn authorization(
         &self,
         webhook: &Webhook,
-        tokens: &AccessTokens,
-    ) -> Result<Option<HeaderValue>, NotTaken> {
+        tokens: &AccessTokenCache,
+    ) -> Result<Option<HeaderValue>, WebhookSendError> {
         let Some(sealed) = &webhook.credential else { return Ok(None) };
-        let mut value = self.keyring.open(Purpose::Webhook, &webhook.credential_context(), sealed)?;
+        let mut value = self.keyring.open(KeyPurpose::Webhook, &webhook.credential_context(), sealed)?;
         if let Some(token_url) = &webhook.token_url {
             let credentials = ClientCredentials {
                 token_url,
                 client: &webhook.token_client,
-                secret: std::str::from_utf8(&value).map_err(|_| NotTaken::Header)?,
+                secret: std::str::from_utf8(&value).map_err(|_| WebhookSendError::Header)?,
                 scope: &webhook.token_scope,
                 is_basic: false,
                 authorities: &webhook.authorities,
@@ -28,6 +28,6 @@ impl WebhookSender {
             let token = tokens.get(&self.services, &credentials, self.clock.now()).await?;
             value = Zeroizing::new([b"Bearer ", token.as_bytes()].concat());
         }
-        HeaderValue::from_bytes(&value).map(Some).map_err(|_| NotTaken::Header)
+        HeaderValue::from_bytes(&value).map(Some).map_err(|_| WebhookSendError::Header)
     }
 }

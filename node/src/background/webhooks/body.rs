@@ -1,39 +1,44 @@
 //! What a receiver gets for a batch, in the format that its webhook names.
 
 use super::WebhookSender;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::AuditRecord;
 use passquorum_domain::state::webhook::WebhookBatch;
 use passquorum_domain::webhook::{RecordFormat, Webhook};
 use passquorum_sites_engine::audit::siem;
-use passquorum_sites_engine::audit::siem::{Disclosure, SiemRecord, cef, ocsf, syslog};
+use passquorum_sites_engine::audit::siem::{DisclosedData, SiemRecord, cef, ocsf, syslog};
 use serde::Serialize;
 
-const JSON: &str = "application/json";
-const TEXT: &str = "text/plain; charset=utf-8";
+const JSON_MEDIA_TYPE: &str = "application/json";
+const TEXT_MEDIA_TYPE: &str = "text/plain; charset=utf-8";
 
-pub(super) struct Body {
+pub(super) struct WebhookBody {
     pub(super) media_type: &'static str,
     pub(super) bytes: Vec<u8>,
 }
 
 /// Records in the same form as `GET /api/v1/audit`.
 #[derive(Serialize)]
-struct Native<'a> {
+struct NativePayload<'a> {
     /// How many records before these the realm no longer stores, whether the webhook wanted them or not.
     missed: u64,
     records: &'a [&'a AuditRecord],
 }
 
 impl WebhookSender {
-    pub(super) async fn body(&self, state: &State, webhook: &Webhook, batch: &WebhookBatch<'_>) -> Body {
+    pub(super) async fn body(
+        &self,
+        state: &RealmState,
+        webhook: &Webhook,
+        batch: &WebhookBatch<'_>,
+    ) -> WebhookBody {
         let missed = batch.missed;
         let write: fn(&SiemRecord) -> String = match webhook.format {
             RecordFormat::Native => {
                 // JSON of records cannot fail: see `AuditRecord::expected_hash`.
-                let bytes =
-                    serde_json::to_vec(&Native { missed, records: &batch.records }).unwrap_or_default();
-                return Body { media_type: JSON, bytes };
+                let bytes = serde_json::to_vec(&NativePayload { missed, records: &batch.records })
+                    .unwrap_or_default();
+                return WebhookBody { media_type: JSON_MEDIA_TYPE, bytes };
             }
             RecordFormat::Flat => SiemRecord::line,
             RecordFormat::Ocsf => ocsf::line,
@@ -45,26 +50,26 @@ impl WebhookSender {
             _ if webhook.url.is_syslog() => {
                 let host = state.instance(self.node).map_or("", |instance| instance.name.as_str());
                 (
-                    TEXT,
+                    TEXT_MEDIA_TYPE,
                     records
                         .iter()
                         .map(|record| syslog::frame(record, host, &write(record), webhook.line_feed))
                         .collect(),
                 )
             }
-            RecordFormat::Cef => (TEXT, joined("\n") + "\n"),
-            RecordFormat::Ocsf => (JSON, format!("[{}]", joined(","))),
+            RecordFormat::Cef => (TEXT_MEDIA_TYPE, joined("\n") + "\n"),
+            RecordFormat::Ocsf => (JSON_MEDIA_TYPE, format!("[{}]", joined(","))),
             RecordFormat::Native | RecordFormat::Flat => {
-                (JSON, format!(r#"{{"missed":{missed},"records":[{}]}}"#, joined(",")))
+                (JSON_MEDIA_TYPE, format!(r#"{{"missed":{missed},"records":[{}]}}"#, joined(",")))
             }
         };
-        Body { media_type, bytes: text.into_bytes() }
+        WebhookBody { media_type, bytes: text.into_bytes() }
     }
 
     /// The records of a batch, after one for the gap before them: most formats have no other place for it.
-    async fn flat(&self, state: &State, webhook: &Webhook, batch: &WebhookBatch<'_>) -> Vec<SiemRecord> {
+    async fn flat(&self, state: &RealmState, webhook: &Webhook, batch: &WebhookBatch<'_>) -> Vec<SiemRecord> {
         let names = self.names.of(siem::users_to_name(&batch.records, &webhook.details)).await;
-        let disclosure = Disclosure { details: webhook.details.clone(), names };
+        let disclosure = DisclosedData { details: webhook.details.clone(), names };
         let gap = (batch.missed > 0).then(|| {
             SiemRecord::gap(batch.after.saturating_add(batch.missed), batch.missed, self.clock.now())
         });

@@ -1,7 +1,7 @@
 //! One message to a webhook: its body, and the headers that prove its origin and age (Standard Webhooks).
 
-use super::NotTaken;
-use super::body::Body;
+use super::WebhookSendError;
+use super::body::WebhookBody;
 use crate::keys::keyring::Keyring;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -9,25 +9,25 @@ use hmac::{Hmac, Mac as _};
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::webhook::WebhookBatch;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::webhook::Webhook;
 use sha2::Sha256;
 
-const ID: HeaderName = HeaderName::from_static("webhook-id");
-const TIMESTAMP: HeaderName = HeaderName::from_static("webhook-timestamp");
-const SIGNATURE: HeaderName = HeaderName::from_static("webhook-signature");
+const ID_HEADER: HeaderName = HeaderName::from_static("webhook-id");
+const TIMESTAMP_HEADER: HeaderName = HeaderName::from_static("webhook-timestamp");
+const SIGNATURE_HEADER: HeaderName = HeaderName::from_static("webhook-signature");
 
 /// A message. It has the same id and records each time its batch is sent.
-pub(super) struct Message {
+pub(super) struct WebhookMessage {
     id: String,
-    body: Body,
+    body: WebhookBody,
 }
 
-impl Message {
+impl WebhookMessage {
     /// The message of a batch. Its id names the range of the audit and the epoch, since a new epoch may have other
     /// records under the same numbers.
-    pub(super) fn new(webhook: &Webhook, epoch: u32, batch: &WebhookBatch<'_>, body: Body) -> Self {
+    pub(super) fn new(webhook: &Webhook, epoch: u32, batch: &WebhookBatch<'_>, body: WebhookBody) -> Self {
         let WebhookBatch { after, to, .. } = batch;
         Self { id: format!("{}-{epoch}-{after}-{to}", webhook.id), body }
     }
@@ -37,14 +37,16 @@ impl Message {
         webhook: &Webhook,
         keyring: &Keyring,
         now: Timestamp,
-    ) -> Result<HeaderMap, NotTaken> {
+    ) -> Result<HeaderMap, WebhookSendError> {
         let context = Webhook::context(webhook.id, &webhook.url);
-        let key = keyring.open(Purpose::Webhook, &context, &webhook.secret)?;
+        let key = keyring.open(KeyPurpose::Webhook, &context, &webhook.secret)?;
         let time = (now.0 / 1000).to_string();
         let signature = signature(&key, &self.id, &time, &self.body.bytes);
         let mut headers = HeaderMap::new();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(self.body.media_type));
-        for (name, value) in [(ID, &self.id), (TIMESTAMP, &time), (SIGNATURE, &signature)] {
+        for (name, value) in
+            [(ID_HEADER, &self.id), (TIMESTAMP_HEADER, &time), (SIGNATURE_HEADER, &signature)]
+        {
             // Digits, hyphens and base64 are always valid in a header.
             if let Ok(value) = HeaderValue::from_str(value) {
                 headers.insert(name, value);

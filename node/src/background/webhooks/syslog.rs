@@ -4,7 +4,7 @@
 //! closes too. So each batch has its own connection, and counts only if that answer comes. RFC 5425 (4.4) demands a TLS close, but
 //! rsyslog with GnuTLS only ends TCP. That is as good: TCP ends with a reset instead if the server has left anything unread.
 
-use super::NotTaken;
+use super::WebhookSendError;
 use crate::http::client::{self, SendError};
 use passquorum_containment::contained;
 use rustls::RootCertStore;
@@ -17,7 +17,7 @@ use tokio_rustls::TlsConnector;
 
 /// How long the connection must stay open after the last message. A server that stops, or that refuses this sender, also
 /// closes TLS cleanly. Without the wait its close would pass for the answer.
-const QUIET: Duration = Duration::from_millis(250);
+const CLOSE_DELAY: Duration = Duration::from_millis(250);
 
 pub(super) struct SyslogServer {
     host: String,
@@ -27,20 +27,20 @@ pub(super) struct SyslogServer {
 }
 
 impl SyslogServer {
-    pub(super) fn new(host: &str, port: u16, trusted: RootCertStore) -> Result<Self, NotTaken> {
+    pub(super) fn new(host: &str, port: u16, trusted: RootCertStore) -> Result<Self, WebhookSendError> {
         let (tls, name) = client::connector(host, trusted, None)?;
         Ok(Self { host: host.to_owned(), port, tls, name })
     }
 
     /// Sends framed messages. The caller sets the deadline.
-    pub(super) async fn send(&self, frames: &[u8]) -> Result<(), NotTaken> {
+    pub(super) async fn send(&self, frames: &[u8]) -> Result<(), WebhookSendError> {
         contained(self.connect_and_send(frames)).await.map_err(SendError::Panicked)?
     }
 
-    async fn connect_and_send(&self, frames: &[u8]) -> Result<(), NotTaken> {
+    async fn connect_and_send(&self, frames: &[u8]) -> Result<(), WebhookSendError> {
         let stream = client::dial(&self.host, self.port).await.map_err(SendError::Unreachable)?;
         let stream = self.tls.connect(self.name.clone(), stream).await.map_err(SendError::Untrusted)?;
-        hand_over(stream, frames).await.map_err(NotTaken::Unconfirmed)
+        hand_over(stream, frames).await.map_err(WebhookSendError::Unconfirmed)
     }
 }
 
@@ -48,7 +48,7 @@ async fn hand_over(mut stream: impl AsyncRead + AsyncWrite + Unpin, frames: &[u8
     stream.write_all(frames).await?;
     stream.flush().await?;
     let mut byte = [0];
-    if let Ok(early) = timeout(QUIET, stream.read(&mut byte)).await {
+    if let Ok(early) = timeout(CLOSE_DELAY, stream.read(&mut byte)).await {
         return Err(early
             .err()
             .unwrap_or_else(|| io::Error::other("it closed first, or is no syslog server")));

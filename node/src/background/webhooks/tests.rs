@@ -4,9 +4,9 @@
 use super::*;
 use crate::host::env::{SystemClock, SystemEntropy};
 use crate::host::fake_consensus::FakeConsensus;
-use crate::host::stop::{self, Stopper};
+use crate::host::shutdown::{self, ShutdownTrigger};
 use crate::http::connection;
-use crate::keys::bootstrap::Bootstrap;
+use crate::keys::bootstrap::RealmBootstrap;
 use crate::keys::node_keys::NewKeys;
 use async_trait::async_trait;
 use axum::Router;
@@ -21,9 +21,9 @@ use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::ports::{ClusterStatus, Consistency, LeaderRead, ProposeError, ReadError, Vault as _};
 use passquorum_domain::state::audit::{AuditEvent, AuditRecord, Site, verify_chain};
 use passquorum_domain::state::command::NewNode;
-use passquorum_domain::state::outcome::Outcome;
+use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::webhook::{EventGroup, SigningKey};
 use passquorum_sites_engine::profiles::logon_names::NamesByHash;
 use serde::Deserialize;
@@ -47,24 +47,24 @@ async fn soon<T>(coming: impl Future<Output = T>) -> T {
 /// A cluster of one node that publishes each new state. The test decides whether its leader is confirmed.
 struct Cluster {
     alone: FakeConsensus,
-    states: watch::Sender<Arc<State>>,
+    states: watch::Sender<Arc<RealmState>>,
     confirmed: watch::Sender<Option<u64>>,
     refused: watch::Sender<u32>,
 }
 
 #[async_trait]
 impl Consensus for Cluster {
-    async fn propose(&self, command: Command) -> Result<Outcome, ProposeError> {
+    async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         let outcome = self.alone.propose(command).await;
         self.states.send_replace(self.alone.local());
         outcome
     }
 
-    async fn read(&self, consistency: Consistency) -> Result<Arc<State>, ReadError> {
+    async fn read(&self, consistency: Consistency) -> Result<Arc<RealmState>, ReadError> {
         self.alone.read(consistency).await
     }
 
-    fn local(&self) -> Arc<State> {
+    fn local(&self) -> Arc<RealmState> {
         self.alone.local()
     }
 
@@ -135,7 +135,7 @@ struct Siem {
     left: UnboundedReceiver<()>,
     /// Ends a [`Does::Wait`].
     may: Arc<Notify>,
-    _stopper: Stopper,
+    _stopper: ShutdownTrigger,
 }
 
 impl Siem {
@@ -175,7 +175,7 @@ impl Siem {
             format!(r#"{{"access_token":"t{}"}}"#, tokens.fetch_add(1, Ordering::Relaxed))
         };
         let router = Router::new().route("/in", post(take)).route("/token", post(token));
-        let (stopper, stop) = stop::channel();
+        let (stopper, stop) = shutdown::channel();
         tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
                 tokio::spawn(connection::serve(stream, router.clone(), (), stop.clone()));
@@ -243,7 +243,8 @@ impl World {
             wrap_key: keys.wrap.public().to_bytes(),
         };
         let bootstrap =
-            Bootstrap::prepare(&keys, None, first, RealmConfig::empty(), &SystemClock, &entropy).unwrap();
+            RealmBootstrap::prepare(&keys, None, first, RealmConfig::empty(), &SystemClock, &entropy)
+                .unwrap();
         let alone = FakeConsensus::default();
         alone.propose(bootstrap.command).await.unwrap().unwrap();
         alone.upgrade().await;
@@ -257,7 +258,7 @@ impl World {
             let url = siem.url.parse().unwrap();
             let key = SigningKey::parse(SECRET).unwrap();
             let context = Webhook::context(id, &url);
-            let secret = bootstrap.keyring.seal(Purpose::Webhook, &context, key.as_bytes()).unwrap();
+            let secret = bootstrap.keyring.seal(KeyPurpose::Webhook, &context, key.as_bytes()).unwrap();
             let mut webhook = Webhook {
                 secret,
                 events: [EventGroup::Everything].into(),
@@ -268,7 +269,7 @@ impl World {
                 webhook.token_client = "pq".to_owned();
             }
             let seal = |clear: &str| {
-                bootstrap.keyring.seal(Purpose::Webhook, &webhook.credential_context(), clear.as_bytes())
+                bootstrap.keyring.seal(KeyPurpose::Webhook, &webhook.credential_context(), clear.as_bytes())
             };
             Webhook { credential: siem.credential.map(|clear| seal(clear).unwrap()), ..webhook }
         });
@@ -353,17 +354,17 @@ async fn what_was_not_taken_comes_again_as_it_was_before_anything_else() {
     assert_eq!(rest[0].seq, taken.last().unwrap().seq + 1);
     let progress = world.progress(&siem, |progress| progress.place == last).await;
     let failure = progress.failure.unwrap();
-    assert_eq!((failure.fault, failure.over_at.is_some()), (WebhookFault::Answered(500), true));
+    assert_eq!((failure.fault, failure.over_at.is_some()), (WebhookError::HttpStatus(500), true));
 }
 
 #[test]
 fn a_receiver_is_left_alone_for_as_long_as_it_says() {
     let timing = WebhookTiming::default();
     let after = |status, wanted| {
-        let why = NotTaken::Answered(status, Some(Duration::from_secs(wanted)));
+        let why = WebhookSendError::Status(status, Some(Duration::from_secs(wanted)));
         timing.pause(3, &why).as_secs()
     };
-    assert_eq!(timing.pause(3, &NotTaken::Silent).as_secs(), 8);
+    assert_eq!(timing.pause(3, &WebhookSendError::Timeout).as_secs(), 8);
     assert_eq!(after(StatusCode::SERVICE_UNAVAILABLE, 1), 8, "never sooner than without a Retry-After");
     assert_eq!(after(StatusCode::TOO_MANY_REQUESTS, 600), 600);
     assert_eq!(after(StatusCode::GONE, 1), 3600);
@@ -411,7 +412,7 @@ async fn one_over_which_two_leaders_ended_is_left_alone_and_every_node_knows() {
         world.leads.send(Leadership { leader: Some(ONE), term }).unwrap();
     }
     let progress = world.progress(&siem, |progress| progress.failure.is_some()).await;
-    assert_eq!(progress.failure.unwrap().fault, WebhookFault::SetAside);
+    assert_eq!(progress.failure.unwrap().fault, WebhookError::Suspended);
     assert!(siem.received.try_recv().is_err());
 }
 
@@ -435,7 +436,7 @@ async fn what_another_leader_told_meanwhile_is_not_told_again_and_the_rest_follo
 #[test]
 fn pauses_grow_up_to_the_longest() {
     let pauses = [1, 2, 3, 5, 6, 99]
-        .map(|failures| WebhookTiming::default().pause(failures, &NotTaken::Silent).as_secs());
+        .map(|failures| WebhookTiming::default().pause(failures, &WebhookSendError::Timeout).as_secs());
     assert_eq!(pauses, [2, 4, 8, 32, 60, 60]);
 }
 

@@ -1,6 +1,6 @@
 //! `access`: which groups may use the Admin and Helpdesk sites.
 
-use super::Local;
+use super::DataDirArgs;
 use clap::{Args, Subcommand};
 
 /// `access`.
@@ -9,12 +9,12 @@ pub enum AccessCommand {
     /// Replace the groups whose members may use a site.
     Set(AccessArgs),
     /// Print a one-time link to the set-up in the browser, for a realm that has no administrators yet.
-    Link(Local),
+    Link(DataDirArgs),
     /// Stop counting a user as staff whose role an identity provider no longer claims.
     ForgetClaim {
         /// Which node to ask.
         #[command(flatten)]
-        local: Local,
+        local: DataDirArgs,
         /// The user: `DOMAIN\name`, a user principal name, an account name or an email address.
         user: String,
     },
@@ -25,7 +25,7 @@ pub enum AccessCommand {
 pub struct AccessArgs {
     /// Which node to ask.
     #[command(flatten)]
-    pub local: Local,
+    pub local: DataDirArgs,
     /// Which site.
     #[arg(long, value_enum)]
     pub site: SiteRole,

@@ -1,6 +1,6 @@
 //! The grammar of sealed files: taking, checking and restoring backups, recovery, and portable configurations.
 
-use super::{Local, NewNodeArgs, Output};
+use super::{DataDirArgs, NewNodeArgs, OutputArgs};
 use crate::keys::sealed_file::Recipient;
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
@@ -14,7 +14,7 @@ pub struct BackupArgs {
     pub command: Option<BackupCommand>,
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The file to write; an existing file is not overwritten.
     #[arg(required = true)]
     pub file: Option<PathBuf>,
@@ -112,7 +112,7 @@ pub struct RestoreArgs {
 pub struct RecoverArgs {
     /// Which node, and the form of the answer. It must be stopped.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The data directory of another surviving node, or a copy of it, to check that it has no newer data; can be repeated.
     #[arg(long, value_name = "DIR")]
     pub compare: Vec<PathBuf>,
@@ -127,7 +127,7 @@ pub struct RecoverArgs {
 pub struct ImportArgs {
     /// Which node to ask.
     #[command(flatten)]
-    pub local: Local,
+    pub local: DataDirArgs,
     /// A JSON file of `config export`.
     pub file: Option<PathBuf>,
     /// A file of `config export --portable`.

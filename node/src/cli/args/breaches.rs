@@ -11,7 +11,7 @@ pub enum BreachesCommand {
     /// Check whether such a file contains a password, which is read from standard input.
     Find(FindArgs),
     /// Name the users whose current password is in such a file, by NT hashes exported from a domain controller.
-    Check(ExportedArgs),
+    Check(CheckBreachesArgs),
 }
 
 /// `breaches build`.
@@ -36,7 +36,7 @@ pub struct FindArgs {
 
 /// `breaches check`.
 #[derive(Debug, Clone, Args)]
-pub struct ExportedArgs {
+pub struct CheckBreachesArgs {
     /// The file that `breaches build` created from a list of NTLM hashes.
     pub file: PathBuf,
     /// The export: NAME:NTHASH or NAME:ID:LMHASH:NTHASH on each line; - is standard input.

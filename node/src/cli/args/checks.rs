@@ -1,6 +1,6 @@
 //! The grammar of `status` and `doctor`.
 
-use super::{Local, Output};
+use super::{DataDirArgs, OutputArgs};
 use clap::Args;
 
 /// `status`.
@@ -8,7 +8,7 @@ use clap::Args;
 pub struct StatusArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// Refresh every second until Ctrl-C; with --json, print one line each time.
     #[arg(long)]
     pub watch: bool,
@@ -35,7 +35,7 @@ pub struct DoctorArgs {
     pub check: bool,
     /// Which node to check.
     #[command(flatten)]
-    pub local: Local,
+    pub local: DataDirArgs,
     /// Print the result of --check as one line of JSON.
     #[arg(long, requires = "check")]
     pub json: bool,

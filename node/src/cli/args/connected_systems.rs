@@ -1,6 +1,6 @@
 //! The grammar of `connected-system`.
 
-use super::Output;
+use super::OutputArgs;
 use clap::{Args, Subcommand};
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::webhook::WebhookUrl;
@@ -14,7 +14,7 @@ pub enum ConnectedSystemCommand {
     /// Remove a system, also from the policies that use it.
     Remove(SystemArgs),
     /// List the systems and the policies that use them.
-    List(Output),
+    List(OutputArgs),
     /// Check that a system can be reached, and which account a user has there. Nothing is changed.
     Check(CheckSystemArgs),
 }
@@ -24,7 +24,7 @@ pub enum ConnectedSystemCommand {
 pub struct SystemArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The system's name: lowercase letters, digits and underscores.
     pub name: Identifier,
 }

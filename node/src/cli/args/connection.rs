@@ -1,6 +1,6 @@
 //! The grammar of `connection`.
 
-use super::Output;
+use super::OutputArgs;
 use clap::{Args, Subcommand};
 use passquorum_domain::directory::DirectoryKind;
 use std::path::PathBuf;
@@ -17,7 +17,7 @@ pub enum ConnectionCommand {
 pub struct ConnectionArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The connection's id; needed only to change the alias [default: that of the connection with this alias, else a new one]
     #[arg(long)]
     pub id: Option<uuid::Uuid>,

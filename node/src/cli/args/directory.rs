@@ -1,6 +1,6 @@
 //! The grammar of `directory`.
 
-use super::{Local, Output};
+use super::{DataDirArgs, OutputArgs};
 use clap::{Args, Subcommand, ValueEnum};
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
 use std::path::PathBuf;
@@ -31,7 +31,7 @@ pub enum DirectoryCommand {
 pub struct CheckArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The alias of the domain connection.
     #[arg(long)]
     pub alias: String,
@@ -51,7 +51,7 @@ pub struct CheckArgs {
 pub struct SelftestArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The alias of the domain connection.
     #[arg(long)]
     pub alias: String,
@@ -77,7 +77,7 @@ pub struct SelftestArgs {
 pub struct DelegateArgs {
     /// The tool that will run the script, or the kind of directory if that is not Active Directory.
     #[arg(long)]
-    pub form: DelegationForm,
+    pub form: DelegationFormat,
     /// The access account, by its sAMAccountName; for dsacls with the domain, such as CORP\svc-sspr. For openldap,
     /// 389 and ad-lds, its DN.
     #[arg(long)]
@@ -95,12 +95,12 @@ pub struct DelegateArgs {
     pub container: Vec<DistinguishedName>,
     /// Also grant the rights to push changes to AD sites (`connection set --push-site`).
     #[arg(long, value_name = "TO")]
-    pub push: Option<PushTo>,
+    pub push: Option<PushTarget>,
 }
 
 /// Which controllers changes are pushed to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum PushTo {
+pub enum PushTarget {
     /// Writable domain controllers.
     Controllers,
     /// Read-only domain controllers too, which fetch passwords themselves.
@@ -109,7 +109,7 @@ pub enum PushTo {
 
 /// A tool that writes access lists.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum DelegationForm {
+pub enum DelegationFormat {
     /// A shell script for Samba's own tools.
     SambaTool,
     /// A batch file for Windows.
@@ -141,7 +141,7 @@ fn dn(text: &str) -> Result<DistinguishedName, String> {
 #[derive(Debug, Subcommand)]
 pub enum PointsCommand {
     /// List the service connection points of every domain: sites, age, and what to do with each.
-    List(Output),
+    List(OutputArgs),
     /// Remove one that does not belong to this realm, such as one of the old product.
     Remove(RemovePointArgs),
 }
@@ -151,7 +151,7 @@ pub enum PointsCommand {
 pub struct RemovePointArgs {
     /// Which node to ask.
     #[command(flatten)]
-    pub local: Local,
+    pub local: DataDirArgs,
     /// Its distinguished name, as `directory points list` shows it.
     pub dn: String,
     /// Do not ask for the organisation's name.
@@ -163,9 +163,9 @@ pub struct RemovePointArgs {
 #[derive(Debug, Subcommand)]
 pub enum MirrorCommand {
     /// Show where the mirror is, whether it is current, and how large each part is.
-    Show(Output),
+    Show(OutputArgs),
     /// Remove the mirror; the leader writes it again within seconds.
-    Rebuild(Local),
+    Rebuild(DataDirArgs),
 }
 
 /// `directory set-account`. The password is read from standard input, never from the command line.
@@ -173,7 +173,7 @@ pub enum MirrorCommand {
 pub struct AccountArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The alias of the domain connection.
     #[arg(long)]
     pub alias: String,

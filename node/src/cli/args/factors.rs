@@ -1,6 +1,6 @@
 //! The grammar of `factors`.
 
-use super::Output;
+use super::OutputArgs;
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
@@ -21,7 +21,7 @@ pub enum FactorsCommand {
 pub struct SetSecretArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// Whose secret it is: radius:HOST:PORT, provider:NAME or identity:NAME.
     pub service: String,
     /// Add or replace this service with its settings from a file in the form of factors.toml.

@@ -1,6 +1,6 @@
 //! The grammar of `history`.
 
-use super::Output;
+use super::OutputArgs;
 use crate::config::HostPort;
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
@@ -9,9 +9,9 @@ use std::path::PathBuf;
 #[derive(Debug, Subcommand)]
 pub enum HistoryCommand {
     /// Show what this node's embedded store and the realm's database hold.
-    Status(Output),
+    Status(OutputArgs),
     /// Check that no entry was changed, added or removed. Ends with 1 if one was.
-    Verify(Output),
+    Verify(OutputArgs),
     /// Destroy a user's name and the notes about them in every store, permanently.
     Erase(EraseArgs),
     /// Copy the history to a PostgreSQL database and use that from then on. Run it again to resume.
@@ -23,7 +23,7 @@ pub enum HistoryCommand {
 pub struct EraseArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The user's logon name, or their subject in 64 hexadecimal digits.
     pub user: String,
     /// Do not ask for confirmation.
@@ -36,7 +36,7 @@ pub struct EraseArgs {
 pub struct MoveHistoryArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The PostgreSQL server.
     #[arg(long, value_name = "HOST:PORT", required_unless_present = "embedded")]
     pub to: Option<HostPort>,

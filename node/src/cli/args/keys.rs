@@ -1,15 +1,15 @@
 //! The grammar of `keys`.
 
-use super::Output;
+use super::OutputArgs;
 use clap::{Args, Subcommand};
 
 /// `keys`.
 #[derive(Debug, Subcommand)]
 pub enum KeysCommand {
     /// Show the data keys and how many values in the realm's state each of them still encrypts.
-    Status(Output),
+    Status(OutputArgs),
     /// Create a new data key, send it to the nodes that hold keys, and encrypt everything in the realm's state with it.
-    Rotate(Output),
+    Rotate(OutputArgs),
     /// Permanently delete an older data key, once nothing in the realm's state needs it.
     Retire(RetireArgs),
 }
@@ -19,7 +19,7 @@ pub enum KeysCommand {
 pub struct RetireArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The key's generation, as `passquorum keys status` shows it.
     pub generation: u32,
     /// Confirm the loss: profiles in the directory that were not saved since the key was replaced can no longer be read, and

@@ -1,9 +1,9 @@
 //! The grammar of `mail`.
 
-use super::Output;
+use super::OutputArgs;
 use clap::{Args, Subcommand, ValueEnum};
-use passquorum_domain::mail::{MailAddress, MailSecurity, OauthClient};
-use passquorum_domain::types::ids::MailId;
+use passquorum_domain::email::{EmailAddress, OauthClient, SmtpSecurity};
+use passquorum_domain::types::ids::EmailId;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::webhook::WebhookUrl;
 use std::path::PathBuf;
@@ -12,13 +12,13 @@ use std::path::PathBuf;
 #[derive(Debug, Subcommand)]
 pub enum MailCommand {
     /// Show the mail servers and the sender of emails.
-    Servers(Output),
+    Servers(OutputArgs),
     /// Set the mail servers. The password of an account is read from standard input.
     Set(Box<SetMailArgs>),
     /// Queue a test email.
     Test(TestMailArgs),
     /// Show which emails are waiting and why, and whether recent emails were sent.
-    Queue(Output),
+    Queue(OutputArgs),
     /// Send a waiting email now, even if it was set aside.
     Retry(RetryMailArgs),
 }
@@ -28,13 +28,13 @@ pub enum MailCommand {
 pub struct SetMailArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// A mail server, as HOST or HOST:PORT (25 without a port); can be repeated, in order of preference.
     #[arg(long = "server", value_name = "HOST[:PORT]", required = true)]
     pub servers: Vec<String>,
     /// How the connection to the servers is encrypted.
     #[arg(long, value_enum, default_value = "starttls")]
-    pub security: Security,
+    pub security: SmtpSecurityArg,
     /// A PEM file with the CA certificates of the servers [default: those of this host]
     #[arg(long)]
     pub authorities: Option<PathBuf>,
@@ -53,13 +53,13 @@ pub struct SetMailArgs {
     pub oauth_scope: String,
     /// The sender's address.
     #[arg(long)]
-    pub sender: MailAddress,
+    pub sender: EmailAddress,
     /// The sender's name.
     #[arg(long, default_value = "passquorum")]
     pub sender_name: String,
     /// An administrator's address, for the notifications that policies send to administrators; can be repeated.
     #[arg(long = "administrator", value_name = "ADDRESS")]
-    pub administrators: Vec<MailAddress>,
+    pub administrators: Vec<EmailAddress>,
     /// The language for users whose own language has no texts.
     #[arg(long, default_value = "en")]
     pub language: Language,
@@ -70,9 +70,9 @@ pub struct SetMailArgs {
 pub struct TestMailArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The recipient's address.
-    pub to: MailAddress,
+    pub to: EmailAddress,
 }
 
 /// `mail retry`.
@@ -80,14 +80,14 @@ pub struct TestMailArgs {
 pub struct RetryMailArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The email's ID; `passquorum mail queue` shows it.
-    pub id: MailId,
+    pub id: EmailId,
 }
 
 /// How mail is protected on its way to a server.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum Security {
+pub enum SmtpSecurityArg {
     /// STARTTLS; a server that does not offer it gets no email.
     Starttls,
     /// TLS from the first byte.
@@ -96,12 +96,12 @@ pub enum Security {
     None,
 }
 
-impl From<Security> for MailSecurity {
-    fn from(security: Security) -> Self {
+impl From<SmtpSecurityArg> for SmtpSecurity {
+    fn from(security: SmtpSecurityArg) -> Self {
         match security {
-            Security::Starttls => Self::Starttls,
-            Security::Tls => Self::Tls,
-            Security::None => Self::None,
+            SmtpSecurityArg::Starttls => Self::Starttls,
+            SmtpSecurityArg::Tls => Self::Tls,
+            SmtpSecurityArg::None => Self::None,
         }
     }
 }

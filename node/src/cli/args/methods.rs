@@ -1,6 +1,6 @@
 //! The grammar of `methods`.
 
-use super::Output;
+use super::OutputArgs;
 use clap::{Args, Subcommand};
 use uuid::Uuid;
 
@@ -18,7 +18,7 @@ pub enum MethodsCommand {
     /// Withdraw the unused passcode or link of a user.
     WithdrawPasscode(ListMethodsArgs),
     /// Name the users who have security questions and nothing else, as CSV.
-    Report(Output),
+    Report(OutputArgs),
 }
 
 /// `methods list` and `methods withdraw-passcode`.
@@ -26,7 +26,7 @@ pub enum MethodsCommand {
 pub struct ListMethodsArgs {
     /// Which node does the work, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The user: logon name, UPN or email address.
     pub user: String,
 }
@@ -36,7 +36,7 @@ pub struct ListMethodsArgs {
 pub struct RemoveMethodsArgs {
     /// Which node does the work, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The user: logon name, UPN or email address.
     pub user: String,
     /// The id of the method, as `methods list` shows it.
@@ -52,7 +52,7 @@ pub struct RemoveMethodsArgs {
 pub struct PasscodeArgs {
     /// Which node does the work, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The user: logon name, UPN or email address.
     pub user: String,
     /// For how many hours it is valid.
@@ -65,7 +65,7 @@ pub struct PasscodeArgs {
 pub struct FirstPasswordArgs {
     /// Which node does the work, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The user: logon name, UPN or email address.
     pub user: String,
     /// Their private email address or phone number.

@@ -1,6 +1,6 @@
 //! The grammar of `node` and `replace`.
 
-use super::{Output, node_id, span};
+use super::{OutputArgs, node_id, span};
 use crate::config::{HostPort, SiteUrl};
 use clap::{Args, Subcommand};
 use passquorum_domain::types::ids::NodeId;
@@ -10,9 +10,9 @@ use passquorum_domain::types::time::Span;
 #[derive(Debug, Subcommand)]
 pub enum NodeCommand {
     /// List the nodes.
-    List(Output),
+    List(OutputArgs),
     /// Let a node with the role voter vote, once it has caught up.
-    Promote(OneNode),
+    Promote(NodeArgs),
     /// Change the URL at which users and legacy clients reach a node's sites.
     SetUrl(SetUrlArgs),
     /// Permanently remove a node. Its id is never used again.
@@ -23,15 +23,15 @@ pub enum NodeCommand {
     /// Transfer leadership to another voter: the given one, or the one with the most complete log.
     TransferLeader(TransferArgs),
     /// Renew the key and certificate of this host's node now. The node also does this itself before they expire.
-    Renew(Output),
+    Renew(OutputArgs),
 }
 
 /// One node.
 #[derive(Debug, Clone, Args)]
-pub struct OneNode {
+pub struct NodeArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The node's id.
     #[arg(value_parser = node_id)]
     pub node: NodeId,
@@ -42,7 +42,7 @@ pub struct OneNode {
 pub struct SetUrlArgs {
     /// Which node.
     #[command(flatten)]
-    pub of: OneNode,
+    pub of: NodeArgs,
     /// Such as https://pw.example.com.
     pub url: SiteUrl,
 }
@@ -52,7 +52,7 @@ pub struct SetUrlArgs {
 pub struct RemoveArgs {
     /// Which node.
     #[command(flatten)]
-    pub of: OneNode,
+    pub of: NodeArgs,
     /// Remove the node although another voter is down and one more failure would then stop the realm. A removal that
     /// would stop the realm at once is still refused.
     #[arg(long)]
@@ -64,7 +64,7 @@ pub struct RemoveArgs {
 pub struct MoveArgs {
     /// Which node.
     #[command(flatten)]
-    pub of: OneNode,
+    pub of: NodeArgs,
     /// The new address.
     #[arg(value_name = "HOST:PORT")]
     pub cluster_address: HostPort,
@@ -75,7 +75,7 @@ pub struct MoveArgs {
 pub struct ReplaceArgs {
     /// The node to replace, such as one whose host is lost.
     #[command(flatten)]
-    pub of: OneNode,
+    pub of: NodeArgs,
     /// How long the token is valid, such as 30m, 24h or 7d.
     #[arg(long, value_parser = span, default_value = "24h")]
     pub life: Span,
@@ -86,7 +86,7 @@ pub struct ReplaceArgs {
 pub struct TransferArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The next leader's id.
     #[arg(long, value_parser = node_id)]
     pub to: Option<NodeId>,

@@ -1,6 +1,6 @@
 //! The grammar of `computers` and `offline`.
 
-use super::Output;
+use super::OutputArgs;
 use clap::{Args, Subcommand};
 use passquorum_domain::directory::ComputerName;
 
@@ -8,7 +8,7 @@ use passquorum_domain::directory::ComputerName;
 #[derive(Debug, Subcommand)]
 pub enum ComputersCommand {
     /// List the enrolled computers: whether each would get a response, its client, when it was last seen, and its keys.
-    List(Output),
+    List(OutputArgs),
     /// Block offline reset for a computer, such as a stolen one, whatever keys it publishes.
     Revoke(ComputerArgs),
     /// Allow offline reset again for a revoked computer.
@@ -20,7 +20,7 @@ pub enum ComputersCommand {
 pub struct ComputerArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The computer's name.
     #[arg(value_parser = ComputerName::parse)]
     pub name: ComputerName,
@@ -30,9 +30,9 @@ pub struct ComputerArgs {
 #[derive(Debug, Subcommand)]
 pub enum OfflineCommand {
     /// Show whether offline reset is on, and the realm's keys for it.
-    Status(Output),
+    Status(OutputArgs),
     /// Create a new key. Each computer takes it when it next reaches the domain, and the older keys work until then.
-    Rotate(Output),
+    Rotate(OutputArgs),
     /// Permanently delete an older key.
     Retire(RetireOfflineKeyArgs),
 }
@@ -42,7 +42,7 @@ pub enum OfflineCommand {
 pub struct RetireOfflineKeyArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The key's fingerprint, as `passquorum offline status` shows it.
     pub fingerprint: String,
     /// Delete it even if computers still use it. They get no response until they have reached the domain.

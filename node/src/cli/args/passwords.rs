@@ -1,6 +1,6 @@
 //! The grammar of `passwords`.
 
-use super::{ExplainArgs, Local, Output};
+use super::{DataDirArgs, ExplainArgs, OutputArgs};
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
@@ -12,7 +12,7 @@ pub enum PasswordsCommand {
     /// Show how many members of a group would get which rules if a tree were applied. Nothing is changed.
     WhatIf(WhatIfArgs),
     /// Show whether each domain controller enforces the rules.
-    Controllers(Output),
+    Controllers(OutputArgs),
     /// Print agent.toml for the controllers of a domain.
     AgentSettings(AgentSettingsArgs),
 }
@@ -22,7 +22,7 @@ pub enum PasswordsCommand {
 pub struct WhatIfArgs {
     /// Where to ask and how to answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The folder that `config export --tree` wrote, with your edits.
     pub tree: PathBuf,
     /// The group; nested members count.
@@ -35,7 +35,7 @@ pub struct WhatIfArgs {
 pub struct AgentSettingsArgs {
     /// Which node to ask.
     #[command(flatten)]
-    pub local: Local,
+    pub local: DataDirArgs,
     /// The alias of the domain connection.
     #[arg(long)]
     pub alias: String,

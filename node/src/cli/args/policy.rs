@@ -1,8 +1,8 @@
 //! The grammar of `policy`.
 
-use super::{Local, Output};
+use super::{DataDirArgs, OutputArgs};
 use clap::{Args, Subcommand};
-use passquorum_domain::policy::preset::Preset;
+use passquorum_domain::policy::preset::PolicyPreset;
 
 /// `policy`.
 #[derive(Debug, Subcommand)]
@@ -22,7 +22,7 @@ pub enum PolicyCommand {
 pub struct PolicyAuditArgs {
     /// Where to ask and how to answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// Exit with 1 if a policy has a weak way in, or with 3 if it has none but scripts or commands could add one.
     #[arg(long)]
     pub check: bool,
@@ -33,7 +33,7 @@ pub struct PolicyAuditArgs {
 pub struct UsersArgs {
     /// Where to ask and how to answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// Also list the users who still have to register or to update their security questions.
     #[arg(long)]
     pub names: bool,
@@ -44,7 +44,7 @@ pub struct UsersArgs {
 pub struct ExplainArgs {
     /// Where to ask and how to answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The user: `DOMAIN\name`, a user principal name, an account name or an email address.
     pub user: String,
 }
@@ -54,7 +54,7 @@ pub struct ExplainArgs {
 pub struct PolicyArgs {
     /// Which node to ask.
     #[command(flatten)]
-    pub local: Local,
+    pub local: DataDirArgs,
     /// The policy's name.
     #[arg(long)]
     pub name: String,
@@ -72,5 +72,5 @@ pub struct PolicyArgs {
     pub helpdesk_groups: Vec<String>,
     /// Start from a preset: standard (passkey, app or recovery code), strict (a passkey or two methods) or classic (questions).
     #[arg(long, value_name = "NAME")]
-    pub preset: Option<Preset>,
+    pub preset: Option<PolicyPreset>,
 }

@@ -1,6 +1,6 @@
 //! The grammar of `profiles`.
 
-use super::Output;
+use super::OutputArgs;
 use clap::{Args, Subcommand};
 use std::path::PathBuf;
 
@@ -20,7 +20,7 @@ pub enum ProfilesCommand {
 pub struct MigrateArgs {
     /// Which node does the work, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The alias of the domain connection.
     #[arg(long)]
     pub alias: String,
@@ -38,13 +38,13 @@ pub struct MigrateArgs {
 pub struct UnregisterArgs {
     /// Which node does the work, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The alias of the domain connection.
     #[arg(long)]
     pub alias: String,
     /// Whose profiles.
     #[command(flatten)]
-    pub who: WhoArgs,
+    pub who: UserSelectionArgs,
     /// Also remove profiles that this realm cannot decrypt. Without this option they stay, since they may belong to another
     /// realm.
     #[arg(long)]
@@ -60,7 +60,7 @@ pub struct UnregisterArgs {
 /// Whose profiles.
 #[derive(Debug, Clone, Args)]
 #[group(required = true, multiple = false)]
-pub struct WhoArgs {
+pub struct UserSelectionArgs {
     /// A user: logon name, UPN or email address; can be repeated.
     #[arg(long = "user", value_name = "NAME")]
     pub users: Vec<String>,
@@ -77,7 +77,7 @@ pub struct WhoArgs {
 pub struct ImportProfilesArgs {
     /// Which node does the work, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// A CSV file or an Excel workbook with the columns user, question and answer, one answer on each line; `-` reads standard
     /// input. A question that is not in the policy's list becomes the user's own question.
     pub file: PathBuf,

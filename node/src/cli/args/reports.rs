@@ -1,6 +1,6 @@
 //! The grammar of `reports`.
 
-use super::Output;
+use super::OutputArgs;
 use clap::builder::PossibleValuesParser;
 use clap::{Args, Subcommand};
 use passquorum_domain::config::ReportKind;
@@ -10,7 +10,7 @@ use std::path::PathBuf;
 #[derive(Debug, Subcommand)]
 pub enum ReportsCommand {
     /// List the reports, and the actions that some of them can select.
-    List(Output),
+    List(OutputArgs),
     /// Print a report, or save it as a file. The audit records that it was read.
     Show(Box<ReportArgs>),
 }
@@ -20,7 +20,7 @@ pub enum ReportsCommand {
 pub struct ReportArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// Which report.
     #[arg(value_parser = PossibleValuesParser::new(ReportKind::ALL.map(ReportKind::name)))]
     pub report: String,

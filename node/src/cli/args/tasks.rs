@@ -1,6 +1,6 @@
 //! The grammar of `tasks`.
 
-use super::Output;
+use super::OutputArgs;
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
 
@@ -8,7 +8,7 @@ use serde::Serialize;
 #[derive(Debug, Subcommand)]
 pub enum TasksCommand {
     /// Show when each task ran, for how many users and with what result, and the last count of users.
-    Show(Output),
+    Show(OutputArgs),
     /// Run a task now instead of waiting for its time.
     Run(RunTaskArgs),
 }
@@ -18,7 +18,7 @@ pub enum TasksCommand {
 pub struct RunTaskArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// Which task.
     #[arg(value_enum)]
     pub task: TaskName,

@@ -1,15 +1,15 @@
 //! The grammar of `upgrade`.
 
-use super::Output;
+use super::OutputArgs;
 use clap::Subcommand;
 
 /// `upgrade`.
 #[derive(Debug, Subcommand)]
 pub enum UpgradeCommand {
     /// Show which release each node runs and which feature level it supports, and what is missing.
-    Status(Output),
+    Status(OutputArgs),
     /// Raise the realm to the next feature level, once every node supports it. Nodes can then no longer run the
     /// previous release.
     #[command(alias = "finalize")]
-    Finalise(Output),
+    Finalise(OutputArgs),
 }

@@ -1,8 +1,8 @@
 //! The grammar of `workflows`.
 
-use super::Output;
+use super::OutputArgs;
 use clap::{Args, Subcommand};
-use passquorum_domain::ports::Fingerprint;
+use passquorum_domain::ports::CaFingerprint;
 use std::path::PathBuf;
 
 /// `workflows`.
@@ -20,7 +20,7 @@ pub enum WorkflowsCommand {
 pub struct ExportWorkflowsArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The name of the policy.
     #[arg(long, value_name = "NAME")]
     pub policy: String,
@@ -37,7 +37,7 @@ pub struct ExportWorkflowsArgs {
 pub struct ImportWorkflowsArgs {
     /// Which node to ask, and the form of the answer.
     #[command(flatten)]
-    pub output: Output,
+    pub output: OutputArgs,
     /// The file that `workflows export` wrote.
     pub file: PathBuf,
     /// The policy to import into. Workflows that it already has are replaced.
@@ -46,7 +46,7 @@ pub struct ImportWorkflowsArgs {
     /// The fingerprint of the realm that signed the file, if it is another one; `passquorum status` shows it there. It
     /// is not stored.
     #[arg(long, value_name = "FINGERPRINT")]
-    pub trust: Option<Fingerprint>,
+    pub trust: Option<CaFingerprint>,
     /// Only say what would change.
     #[arg(long)]
     pub dry_run: bool,

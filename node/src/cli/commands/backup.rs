@@ -3,14 +3,14 @@
 //! The node encrypts the backup. The command writes it to a temporary name, reads it back if it has the key, and then
 //! renames it.
 
-use super::{Exit, Failure, answer, data_dir, open_file};
+use super::{CliError, CliExitCode, answer, data_dir, open_file};
 use crate::background::backup::Backup;
 use crate::cli::args::{BackupArgs, BackupCommand, KeygenArgs, SealArgs, VerifyArgs};
-use crate::cli::client::Client;
+use crate::cli::client::LocalClient;
 use crate::host::env::SystemEntropy;
 use crate::host::secret_file::{self, NewSecretFile};
 use crate::keys::keyring::WrapKey;
-use crate::keys::sealed_file::{Header, Recipient, SealedFile, key_text};
+use crate::keys::sealed_file::{Recipient, SealedFile, SealedFileHeader, key_text};
 use data_encoding::HEXLOWER;
 use passquorum_domain::state::audit::verify_chain;
 use passquorum_domain::types::utc;
@@ -18,19 +18,19 @@ use serde_json::{Value, json};
 use std::io::{BufReader, Write as _};
 use std::path::Path;
 
-pub(super) async fn run(args: BackupArgs) -> Result<(), Failure> {
+pub(super) async fn run(args: BackupArgs) -> Result<(), CliError> {
     match args.command {
         Some(BackupCommand::Verify(args)) => verify(&args),
         Some(BackupCommand::Keygen(args)) => keygen(&args),
         None => match &args.file {
             Some(file) => take(&args, file).await,
-            None => Err(Failure::usage("name a file")),
+            None => Err(CliError::usage("name a file")),
         },
     }
 }
 
-async fn take(args: &BackupArgs, file: &Path) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&args.output.local.dir)?);
+async fn take(args: &BackupArgs, file: &Path) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
     let saved = save(&client, "/api/v1/backups", file, &args.seal).await?;
     let checked = match &saved.key {
         Some(key) => {
@@ -53,24 +53,24 @@ async fn take(args: &BackupArgs, file: &Path) -> Result<(), Failure> {
 }
 
 /// A sealed file from the node that does not have its final name yet.
-pub(super) struct Saved {
+pub(super) struct DownloadedFile {
     pub(super) file: NewSecretFile,
-    pub(super) header: Header,
+    pub(super) header: SealedFileHeader,
     /// The key that opens it, if this command knows it.
     pub(super) key: Option<WrapKey>,
 }
 
 /// Requests a sealed file from the node and saves it.
 pub(super) async fn save(
-    client: &Client,
+    client: &LocalClient,
     path: &str,
     file: &Path,
     seal: &SealArgs,
-) -> Result<Saved, Failure> {
+) -> Result<DownloadedFile, CliError> {
     if file.exists() {
-        return Err(Failure::usage(format!("{} already exists; choose another name", file.display())));
+        return Err(CliError::usage(format!("{} already exists; choose another name", file.display())));
     }
-    let open_file::Sealing { recipient, key } = open_file::seal(seal)?;
+    let open_file::SealTarget { recipient, key } = open_file::seal(seal)?;
     let mut download = client.stream(path, &json!({ "recipient": recipient.to_string() })).await?;
     let mut saved = NewSecretFile::create(file)?;
     while let Some(piece) = download.piece().await? {
@@ -78,10 +78,10 @@ pub(super) async fn save(
     }
     let header = SealedFile::read(BufReader::new(saved.reader()?));
     let header = header.map_err(|error| open_file::named(file, &error))?.header().clone();
-    Ok(Saved { file: saved, header, key })
+    Ok(DownloadedFile { file: saved, header, key })
 }
 
-fn verify(args: &VerifyArgs) -> Result<(), Failure> {
+fn verify(args: &VerifyArgs) -> Result<(), CliError> {
     let (file, key) = open_file::open(&args.file, &args.open)?;
     let backup = Backup::check(file, &key).map_err(|error| open_file::named(&args.file, &error))?;
     let chain = verify_chain(backup.state.audit());
@@ -94,19 +94,19 @@ fn verify(args: &VerifyArgs) -> Result<(), Failure> {
             answer(&format!("{:>10} {name}", section.records))?;
         }
     }
-    chain.map_err(|record| Failure {
-        exit: Exit::Failed,
+    chain.map_err(|record| CliError {
+        exit: CliExitCode::Failed,
         message: format!("its audit chain is broken at record {record}"),
     })
 }
 
-fn headline(header: &Header) -> String {
-    let Header { contents, program, epoch, term, index, at, .. } = header;
+fn headline(header: &SealedFileHeader) -> String {
+    let SealedFileHeader { contents, program, epoch, term, index, at, .. } = header;
     let at = utc::strftime(*at, "%Y-%m-%dT%H:%M:%S%.fZ").unwrap_or_else(|| "1970-01-01T00:00:00Z".to_owned());
     format!("{contents} of {at}, log index {index} in term {term}, epoch {epoch}, by passquorum {program}")
 }
 
-fn describe(header: &Header, backup: Option<&Backup>) -> Value {
+fn describe(header: &SealedFileHeader, backup: Option<&Backup>) -> Value {
     let mut described = json!({
         "realm": header.realm,
         "epoch": header.epoch,
@@ -129,9 +129,9 @@ fn describe(header: &Header, backup: Option<&Backup>) -> Value {
     described
 }
 
-fn keygen(args: &KeygenArgs) -> Result<(), Failure> {
+fn keygen(args: &KeygenArgs) -> Result<(), CliError> {
     if args.file.exists() {
-        return Err(Failure::usage(format!("{} already exists; choose another name", args.file.display())));
+        return Err(CliError::usage(format!("{} already exists; choose another name", args.file.display())));
     }
     let key = WrapKey::generate(&SystemEntropy);
     secret_file::write(&args.file, key_text(&key).as_bytes())?;

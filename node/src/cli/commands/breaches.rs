@@ -1,8 +1,8 @@
 //! `breaches`: builds and searches the file in which nodes look up breached passwords.
 
-use super::{Exit, Failure, answer, log, plain, secret_input};
-use crate::breaches::{BreachFile, ListForm, build, check_export};
-use crate::cli::args::{BreachesCommand, BuildArgs, ExportedArgs, FindArgs};
+use super::{CliError, CliExitCode, answer, log, plain, secret_input};
+use crate::breaches::{BreachFile, ListFormat, build, check_export};
+use crate::cli::args::{BreachesCommand, BuildArgs, CheckBreachesArgs, FindArgs};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::ports::BreachList as _;
 use secrecy::ExposeSecret as _;
@@ -11,7 +11,7 @@ use std::io::{BufReader, IsTerminal as _, Write as _, stderr, stdin};
 
 const MIB: u64 = 1024 * 1024;
 
-pub(super) fn run(command: &BreachesCommand) -> Result<Exit, Failure> {
+pub(super) fn run(command: &BreachesCommand) -> Result<CliExitCode, CliError> {
     match command {
         BreachesCommand::Build(args) => make(args),
         BreachesCommand::Find(args) => find(args),
@@ -19,9 +19,9 @@ pub(super) fn run(command: &BreachesCommand) -> Result<Exit, Failure> {
     }
 }
 
-fn make(args: &BuildArgs) -> Result<Exit, Failure> {
+fn make(args: &BuildArgs) -> Result<CliExitCode, CliError> {
     let to = std::path::absolute(&args.to)?;
-    let form = if args.words { ListForm::Words } else { ListForm::Hashes };
+    let form = if args.words { ListFormat::Words } else { ListFormat::Hashes };
     let is_seen = stderr().is_terminal();
     // Standard error is closed, so this cannot be reported.
     let mut show = |read: u64, of: u64| {
@@ -52,24 +52,24 @@ fn make(args: &BuildArgs) -> Result<Exit, Failure> {
         built.bytes,
         toml::Value::String(to.display().to_string()),
     ))?;
-    Ok(Exit::Done)
+    Ok(CliExitCode::Success)
 }
 
-fn find(args: &FindArgs) -> Result<Exit, Failure> {
+fn find(args: &FindArgs) -> Result<CliExitCode, CliError> {
     let typed = secret_input::line("The password, then Enter (it is not shown):")?;
     let password = Password::parse(typed.expose_secret().to_owned())?;
     let is_known = BreachFile(args.file.clone()).holds(&password)?;
     answer(if is_known { "The password is on the list." } else { "The password is not on the list." })?;
-    Ok(Exit::Done)
+    Ok(CliExitCode::Success)
 }
 
-fn check(ExportedArgs { file, hashes, json }: &ExportedArgs) -> Result<Exit, Failure> {
+fn check(CheckBreachesArgs { file, hashes, json }: &CheckBreachesArgs) -> Result<CliExitCode, CliError> {
     let list = BreachFile(file.clone());
     let findings = if hashes.as_os_str() == "-" {
         check_export(&list, stdin().lock())?
     } else {
         let export = File::open(hashes)
-            .map_err(|error| Failure::usage(format!("--hashes {}: {error}", hashes.display())))?;
+            .map_err(|error| CliError::usage(format!("--hashes {}: {error}", hashes.display())))?;
         check_export(&list, BufReader::new(export))?
     };
     if *json {
@@ -82,5 +82,5 @@ fn check(ExportedArgs { file, hashes, json }: &ExportedArgs) -> Result<Exit, Fai
             findings.checked
         ));
     }
-    Ok(Exit::Done)
+    Ok(CliExitCode::Success)
 }

@@ -1,9 +1,9 @@
 //! `connected-system`: sets up and checks the systems that get users' new passwords. A token is sent only over the
 //! node's local socket. The node seals it before it proposes the change.
 
-use super::{Exit, Failure, answer, data_dir, input_file, plain, print, secret_input, tell_warnings};
-use crate::cli::args::{CheckSystemArgs, ConnectedSystemCommand, Output, SetSystemArgs, SystemArgs};
-use crate::cli::client::Client;
+use super::{CliError, CliExitCode, answer, data_dir, input_file, plain, print, secret_input, tell_warnings};
+use crate::cli::args::{CheckSystemArgs, ConnectedSystemCommand, OutputArgs, SetSystemArgs, SystemArgs};
+use crate::cli::client::LocalClient;
 use http::{Method, header};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::connected_systems::{ConnectedSystem, LdapTarget, ScimTarget, SystemTarget};
@@ -17,7 +17,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 use std::path::Path;
 
-pub(super) async fn run(command: ConnectedSystemCommand) -> Result<Exit, Failure> {
+pub(super) async fn run(command: ConnectedSystemCommand) -> Result<CliExitCode, CliError> {
     match command {
         ConnectedSystemCommand::Set(args) => set(&args).await?,
         ConnectedSystemCommand::Remove(args) => {
@@ -27,11 +27,11 @@ pub(super) async fn run(command: ConnectedSystemCommand) -> Result<Exit, Failure
         ConnectedSystemCommand::List(output) => list(&output).await?,
         ConnectedSystemCommand::Check(args) => return check(&args).await,
     }
-    Ok(Exit::Done)
+    Ok(CliExitCode::Success)
 }
 
-async fn connect(output: &Output) -> Result<(Client, RealmConfig), Failure> {
-    let client = Client::of(data_dir(&output.local.dir)?);
+async fn connect(output: &OutputArgs) -> Result<(LocalClient, RealmConfig), CliError> {
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
     let present = client.get("/api/v1/config").await?;
     Ok((client, present))
 }
@@ -41,12 +41,12 @@ fn path(system: &SystemArgs) -> String {
 }
 
 async fn change(
-    client: &Client,
+    client: &LocalClient,
     present: &RealmConfig,
     method: Method,
     system: &SystemArgs,
     body: Vec<u8>,
-) -> Result<(), Failure> {
+) -> Result<(), CliError> {
     let revision = format!("\"{}\"", present.revision);
     let changed = client.send(method, &path(system), &[(header::IF_MATCH, revision.as_str())], body).await?;
     print(&system.output, serde_json::from_slice(changed.body())?, |changed: Value| {
@@ -56,7 +56,7 @@ async fn change(
     })
 }
 
-async fn set(args: &SetSystemArgs) -> Result<(), Failure> {
+async fn set(args: &SetSystemArgs) -> Result<(), CliError> {
     let (client, present) = connect(&args.system.output).await?;
     let stored = present.connected_system(&args.system.name);
     let user_attribute = stored.map(|stored| stored.user_attribute);
@@ -76,9 +76,10 @@ fn given<T: DeserializeOwned + Default>(
     option: &str,
     value: Option<impl Into<Value>>,
     stored: Option<T>,
-) -> Result<T, Failure> {
+) -> Result<T, CliError> {
     let Some(value) = value else { return Ok(stored.unwrap_or_default()) };
-    serde_json::from_value(value.into()).map_err(|error| Failure::usage(plain(&format!("{option}: {error}"))))
+    serde_json::from_value(value.into())
+        .map_err(|error| CliError::usage(plain(&format!("{option}: {error}"))))
 }
 
 /// The values of a repeated option, unless it was left out.
@@ -89,15 +90,15 @@ fn listed(values: &[String]) -> Option<impl Iterator<Item = &str>> {
 fn excluded_groups<T: DeserializeOwned>(
     args: &SetSystemArgs,
     stored: Option<Vec<T>>,
-) -> Result<Vec<T>, Failure> {
+) -> Result<Vec<T>, CliError> {
     given("--exclude-group", listed(&args.excluded_groups).map(Value::from_iter), stored)
 }
 
-fn policy_id(config: &RealmConfig, name: &str) -> Result<PolicyId, Failure> {
+fn policy_id(config: &RealmConfig, name: &str) -> Result<PolicyId, CliError> {
     let found = passquorum_text::named(&config.policies, |policy| &policy.name, name);
     let unknown = || {
         let known = Vec::from_iter(config.policies.iter().map(|policy| policy.name.as_str())).join(", ");
-        Failure::usage(plain(&format!("--policy {name}: the realm has none of this name; it has [{known}]")))
+        CliError::usage(plain(&format!("--policy {name}: the realm has none of this name; it has [{known}]")))
     };
     Ok(found.ok_or_else(unknown)?.id)
 }
@@ -106,7 +107,7 @@ fn ldap(
     args: &SetSystemArgs,
     present: &RealmConfig,
     stored: Option<&ConnectedSystem>,
-) -> Result<Value, Failure> {
+) -> Result<Value, CliError> {
     let stored = match stored.map(|stored| &stored.target) {
         Some(SystemTarget::Ldap(ldap)) => Some(ldap),
         Some(SystemTarget::Scim(_)) | None => None,
@@ -124,7 +125,7 @@ fn scim(
     url: &WebhookUrl,
     present: &RealmConfig,
     stored: Option<&ScimTarget>,
-) -> Result<Value, Failure> {
+) -> Result<Value, CliError> {
     let authorities = args.authorities.as_deref().map(input_file::authorities).transpose()?;
     let scim = ScimTarget {
         url: url.clone(),
@@ -150,7 +151,7 @@ fn with_token(target: &SystemTarget, clear: Option<&str>) -> Value {
     written
 }
 
-async fn list(output: &Output) -> Result<(), Failure> {
+async fn list(output: &OutputArgs) -> Result<(), CliError> {
     let (_, config) = connect(output).await?;
     let systems = &config.general.passwords.connected_systems;
     if output.json {
@@ -173,15 +174,15 @@ async fn list(output: &Output) -> Result<(), Failure> {
 }
 
 #[derive(Deserialize)]
-struct CheckAnswer {
+struct SystemCheckResult {
     ok: bool,
     text: String,
 }
 
-async fn check(CheckSystemArgs { system, user }: &CheckSystemArgs) -> Result<Exit, Failure> {
-    let client = Client::of(data_dir(&system.output.local.dir)?);
+async fn check(CheckSystemArgs { system, user }: &CheckSystemArgs) -> Result<CliExitCode, CliError> {
+    let client = LocalClient::of(data_dir(&system.output.local.dir)?);
     let answered: Value = client.post(&format!("{}/check", path(system)), &json!({ "user": user })).await?;
-    let CheckAnswer { ok, text } = CheckAnswer::deserialize(&answered)?;
+    let SystemCheckResult { ok, text } = SystemCheckResult::deserialize(&answered)?;
     answer(&if system.output.json { answered.to_string() } else { plain(&text) })?;
-    Ok(if ok { Exit::Done } else { Exit::Failed })
+    Ok(if ok { CliExitCode::Success } else { CliExitCode::Failed })
 }

@@ -1,34 +1,36 @@
 //! `connection set`: adds or changes a domain connection. The access account's password is read from standard input
 //! and sent only over the node's local socket. The node encrypts it before it proposes the change.
 
-mod place;
+mod lookup;
 
-use super::{Failure, answer, data_dir, doctor, first_steps, input_file, log, secret_input};
+use super::{CliError, answer, data_dir, doctor, first_steps, input_file, log, secret_input};
 use crate::cli::args::{ConnectionArgs, ConnectionCommand};
-use crate::cli::client::Client;
+use crate::cli::client::LocalClient;
 use crate::config::file;
 use crate::host::env::SystemEntropy;
 use http::{HeaderName, Method, header};
-use passquorum_ad_sync::{Names, discovery};
-use passquorum_domain::config::{RealmConfig, WRITE_A_BASE};
-use passquorum_domain::directory::{AdSite, Address, DirectoryKind, DistinguishedName, Server};
+use passquorum_ad_sync::{DnsResolver, discovery};
+use passquorum_domain::config::{INVALID_BASE_MESSAGE, RealmConfig};
+use passquorum_domain::directory::{
+    AdSite, ControllerAddress, DirectoryKind, DistinguishedName, ServerEntry,
+};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::types::ids::ConnectionId;
 use secrecy::{ExposeSecret as _, SecretString};
 use serde_json::{Value, json};
 use zeroize::Zeroizing;
 
-pub(super) async fn run(ConnectionCommand::Set(args): ConnectionCommand) -> Result<(), Failure> {
+pub(super) async fn run(ConnectionCommand::Set(args): ConnectionCommand) -> Result<(), CliError> {
     let authorities = input_file::authorities(&args.authorities)?;
     check(&args)?;
-    let client = Client::of(data_dir(&args.output.local.dir)?);
+    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
     // The operator learns of a missing node before typing a password.
     client.send(Method::GET, "/live", &[], Vec::new()).await?;
     let password = read_password()?;
     let present: Value = client.get("/api/v1/config").await?;
     let revision = format!("\"{}\"", present.get("revision").and_then(Value::as_u64).unwrap_or_default());
     let config: RealmConfig = serde_json::from_value(present)?;
-    let (id, mut args) = place::of(args, &config, || fresh_uuid(&SystemEntropy));
+    let (id, mut args) = lookup::of(args, &config, || fresh_uuid(&SystemEntropy));
     if args.kind.is_none() && config.connection(ConnectionId(id)).is_none() {
         args.kind = detect_kind(&args).await;
     }
@@ -56,21 +58,21 @@ pub(super) async fn run(ConnectionCommand::Set(args): ConnectionCommand) -> Resu
 
 /// Checks the options before it asks for a password, so that errors name the option. The node checks the rest, and
 /// accepts values that are already stored.
-fn check(args: &ConnectionArgs) -> Result<(), Failure> {
+fn check(args: &ConnectionArgs) -> Result<(), CliError> {
     let base = DistinguishedName::parse(&args.base).ok().filter(|base| base.misspelling().is_none());
-    let base = base.ok_or_else(|| Failure::usage(format!("--base: {WRITE_A_BASE}")))?;
+    let base = base.ok_or_else(|| CliError::usage(format!("--base: {INVALID_BASE_MESSAGE}")))?;
     for server in &args.servers {
-        Server::of_connection(server, &base)
-            .map_err(|why| Failure::usage(format!("--server {}: {why}", super::plain(server))))?;
+        ServerEntry::of_connection(server, &base)
+            .map_err(|why| CliError::usage(format!("--server {}: {why}", super::plain(server))))?;
     }
     for group in args.protected_groups.iter().filter(|group| !group.is_empty()) {
         DistinguishedName::parse(group).map_err(|_| {
-            Failure::usage(format!("--protected-group {}: use the group's DN", super::plain(group)))
+            CliError::usage(format!("--protected-group {}: use the group's DN", super::plain(group)))
         })?;
     }
     for site in args.push_sites.iter().filter(|site| !site.is_empty()) {
         AdSite::parse(site).map_err(|why| {
-            Failure::usage(format!("--push-site {}: use the name of an AD site: {why}", super::plain(site)))
+            CliError::usage(format!("--push-site {}: use the name of an AD site: {why}", super::plain(site)))
         })?;
     }
     Ok(())
@@ -78,11 +80,11 @@ fn check(args: &ConnectionArgs) -> Result<(), Failure> {
 
 /// The kind that the first server's root DSE shows, unless that is the default. No password is sent.
 async fn detect_kind(args: &ConnectionArgs) -> Option<DirectoryKind> {
-    let address = Address::parse(args.servers.first()?).ok()?;
+    let address = ControllerAddress::parse(args.servers.first()?).ok()?;
     let node = file::load(&data_dir(&args.output.local.dir).ok()?).ok()?;
     let names = match node.name_servers.as_slice() {
-        [] => Names::of_host(),
-        servers => Names::of_servers(servers),
+        [] => DnsResolver::of_host(),
+        servers => DnsResolver::of_servers(servers),
     };
     let kind = discovery::discover(&names, &address).await.ok()?.kind;
     (!kind.is_usual()).then(|| {
@@ -127,10 +129,10 @@ fn body(args: &ConnectionArgs, authorities: &str, password: &str) -> Value {
     })
 }
 
-pub(super) fn read_password() -> Result<SecretString, Failure> {
+pub(super) fn read_password() -> Result<SecretString, CliError> {
     let password = secret_input::line("The access account's password, then Enter (it is not shown):")?;
     if password.expose_secret().is_empty() {
-        return Err(Failure::usage("enter the access account's password on standard input"));
+        return Err(CliError::usage("enter the access account's password on standard input"));
     }
     Ok(password)
 }

@@ -11,15 +11,15 @@ mod tour;
 #[cfg(any(test, fuzzing))]
 pub(crate) use tour::mailbox::Mailbox;
 
-use super::fleet::{self, DIRECTORY, DemoNode, Fleet};
-use super::{Failure, answer, init, log};
+use super::fleet::{self, DIRECTORY_FILE, DemoNode, NodeFleet};
+use super::{CliError, answer, init, log};
 use crate::cli::args::DemoArgs;
-use crate::cli::client::Client;
+use crate::cli::client::LocalClient;
 use crate::host::env::SystemEntropy;
-use crate::host::pid_file::{self, ClaimError, PidFile};
+use crate::host::pid_file::{self, PidFile, PidFileError};
 use crate::server::supervise;
 use passquorum_domain::ports::{ClusterStatus, MemberRole, fresh_uuid};
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::token::ApiScope;
 use report::DemoReport;
 use serde_json::{Value, json};
@@ -31,16 +31,16 @@ use tokio::sync::Mutex;
 use tour::Tour;
 
 /// The time limit from the start of the last node until all nodes vote and are ready.
-const START: Duration = Duration::from_secs(60);
+const STARTUP_TIMEOUT: Duration = Duration::from_secs(60);
 /// The file with the process id of the demo.
-const CLAIM: &str = "demo.pid";
+const PID_FILE: &str = "demo.pid";
 
-pub(super) async fn run(args: DemoArgs) -> Result<(), Failure> {
+pub(super) async fn run(args: DemoArgs) -> Result<(), CliError> {
     let signal = supervise::stop_signal()?;
     tokio::pin!(signal);
     let dir = directory(args.dir.as_deref())?;
     let _claim = claim(&dir)?;
-    let fleet = Fleet::plan(&dir, args.nodes, args.base_port)?;
+    let fleet = NodeFleet::plan(&dir, args.nodes, args.base_port)?;
     refuse_running(&dir, &fleet)?;
     let fleet = Arc::new(Mutex::new(fleet));
     let tour = if args.tour { Some(Tour::open(&dir, Arc::clone(&fleet)).await?) } else { None };
@@ -68,7 +68,7 @@ pub(super) async fn run(args: DemoArgs) -> Result<(), Failure> {
     done
 }
 
-fn directory(given: Option<&Path>) -> Result<PathBuf, Failure> {
+fn directory(given: Option<&Path>) -> Result<PathBuf, CliError> {
     let dir = match given {
         Some(dir) => std::path::absolute(dir)?,
         None => {
@@ -81,11 +81,11 @@ fn directory(given: Option<&Path>) -> Result<PathBuf, Failure> {
     // A directory of a node may be the mount point of a disk.
     let is_of_a_demo = |file: &DirEntry| {
         let name = file.file_name();
-        [DIRECTORY, CLAIM, tour::MARK].iter().any(|own| name == *own)
+        [DIRECTORY_FILE, PID_FILE, tour::MARKER_FILE].iter().any(|own| name == *own)
             || name.to_string_lossy().starts_with("node-")
     };
     if !files.is_empty() && !files.iter().any(is_of_a_demo) {
-        return Err(Failure::usage(format!(
+        return Err(CliError::usage(format!(
             "{} contains other files and no demo; choose an empty or new directory",
             dir.display()
         )));
@@ -94,35 +94,35 @@ fn directory(given: Option<&Path>) -> Result<PathBuf, Failure> {
 }
 
 /// Held while this process runs the demo of a directory.
-fn claim(dir: &Path) -> Result<PidFile, Failure> {
-    let path = dir.join(CLAIM);
+fn claim(dir: &Path) -> Result<PidFile, CliError> {
+    let path = dir.join(PID_FILE);
     PidFile::claim(&path).map_err(|error| match error {
-        ClaimError::Running(_) => {
+        PidFileError::Running(_) => {
             let by = pid_file::running(&path).map_or_else(String::new, |pid| format!(" (process {pid})"));
-            Failure::not_now(format!(
+            CliError::not_now(format!(
                 "the demo in {} is already running{by}; nothing was changed. Its first lines show the addresses, and Ctrl-C there \
                  ends it",
                 dir.display()
             ))
         }
-        error @ ClaimError::Io { .. } => error.into(),
+        error @ PidFileError::Io { .. } => error.into(),
     })
 }
 
 /// Fails if nodes of another demo are still running, because that demo was killed or belongs to an earlier release.
-fn refuse_running(dir: &Path, fleet: &Fleet) -> Result<(), Failure> {
+fn refuse_running(dir: &Path, fleet: &NodeFleet) -> Result<(), CliError> {
     let running: Vec<_> = fleet.nodes().iter().filter_map(DemoNode::pid).map(|pid| pid.to_string()).collect();
     if running.is_empty() {
         return Ok(());
     }
-    Err(Failure::not_now(format!(
+    Err(CliError::not_now(format!(
         "nodes of the demo in {} are already running; nothing was changed. To stop them: kill {}",
         dir.display(),
         running.join(" ")
     )))
 }
 
-async fn start(fleet: &Mutex<Fleet>, tour: Option<&Tour>) -> Result<DemoReport, Failure> {
+async fn start(fleet: &Mutex<NodeFleet>, tour: Option<&Tour>) -> Result<DemoReport, CliError> {
     let fleet = &mut *fleet.lock().await;
     let Some(tour) = tour else {
         let api_token = bring_up(fleet).await?;
@@ -135,7 +135,7 @@ async fn start(fleet: &Mutex<Fleet>, tour: Option<&Tour>) -> Result<DemoReport, 
 }
 
 /// Starts every node. New nodes create the realm and join it. Returns an API token for all that the demo can do.
-pub(super) async fn bring_up(fleet: &mut Fleet) -> Result<String, Failure> {
+pub(super) async fn bring_up(fleet: &mut NodeFleet) -> Result<String, CliError> {
     let first = fleet.first().clone();
     if !first.exists() {
         realm::seed_directory(&fleet.directory)?;
@@ -148,17 +148,17 @@ pub(super) async fn bring_up(fleet: &mut Fleet) -> Result<String, Failure> {
         fleet.spawn(node)?;
     }
     for node in &present {
-        fleet.wait_until_ready(node, START).await?;
+        fleet.wait_until_ready(node, STARTUP_TIMEOUT).await?;
     }
-    let operator = Client::of(first.config.data.clone());
+    let operator = LocalClient::of(first.config.data.clone());
     for node in &missing {
         let body = json!({ "role": node.role, "life_seconds": 600 });
         let token = token(operator.post("/api/v1/join-tokens", &body).await?)?;
         super::join::join(&node.config, std::slice::from_ref(&first.config.site_url), &token).await?;
         fleet.spawn(node)?;
-        fleet.wait_until_ready(node, START).await?;
+        fleet.wait_until_ready(node, STARTUP_TIMEOUT).await?;
     }
-    let voters = fleet.nodes().into_iter().filter(|node| node.role == Role::Voter).count();
+    let voters = fleet.nodes().into_iter().filter(|node| node.role == NodeRole::Voter).count();
     wait_until_all_vote(&operator, voters).await?;
     // The demo of an earlier release has not been upgraded.
     let level = operator.get::<ClusterStatus>("/api/v1/status").await?.level;
@@ -167,19 +167,19 @@ pub(super) async fn bring_up(fleet: &mut Fleet) -> Result<String, Failure> {
     token(operator.post("/api/v1/api-tokens", &scopes).await?)
 }
 
-fn token(created: Value) -> Result<String, Failure> {
+fn token(created: Value) -> Result<String, CliError> {
     let text = created.get("token").and_then(Value::as_str).map(str::to_owned);
-    text.ok_or_else(|| Failure::not_now("the node's answer contains no token"))
+    text.ok_or_else(|| CliError::not_now("the node's answer contains no token"))
 }
 
 /// Waits until this many nodes vote.
-pub(super) async fn wait_until_all_vote(operator: &Client, nodes: usize) -> Result<(), Failure> {
-    let all_vote = fleet::until(START, || async {
+pub(super) async fn wait_until_all_vote(operator: &LocalClient, nodes: usize) -> Result<(), CliError> {
+    let all_vote = fleet::until(STARTUP_TIMEOUT, || async {
         let status: ClusterStatus = operator.get("/api/v1/status").await.ok()?;
         let voters = status.members.iter().filter(|member| member.role == MemberRole::Voter).count();
         (voters == nodes && status.quorum).then_some(())
     });
-    all_vote.await.ok_or_else(|| Failure::not_now("the nodes did not all become voters in time"))
+    all_vote.await.ok_or_else(|| CliError::not_now("the nodes did not all become voters in time"))
 }
 
 #[cfg(test)]

@@ -9,17 +9,17 @@ mod rights;
 mod selftest;
 
 use super::connection::read_password;
-use super::{Failure, answer, connection_of, data_dir};
-use crate::cli::args::{AccountArgs, DelegateArgs, DelegationForm, DirectoryCommand, PushTo};
-use crate::cli::client::Client;
+use super::{CliError, answer, connection_of, data_dir};
+use crate::cli::args::{AccountArgs, DelegateArgs, DelegationFormat, DirectoryCommand, PushTarget};
+use crate::cli::client::LocalClient;
 use http::{Method, header};
 use passquorum_domain::config::{DirectoryEndpoint, RealmConfig};
-use passquorum_sites_engine::configuration::delegation::{Delegation, Push, ServerDelegation};
+use passquorum_sites_engine::configuration::delegation::{DomainDelegation, PushRights, ServerDelegation};
 use secrecy::ExposeSecret as _;
 use serde_json::{Value, json};
 use zeroize::Zeroizing;
 
-pub(super) async fn run(command: DirectoryCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: DirectoryCommand) -> Result<(), CliError> {
     match command {
         DirectoryCommand::SetAccount(args) => set_account(args).await,
         DirectoryCommand::Check(args) => rights::check(args).await,
@@ -30,25 +30,25 @@ pub(super) async fn run(command: DirectoryCommand) -> Result<(), Failure> {
     }
 }
 
-fn delegate(args: &DelegateArgs) -> Result<(), Failure> {
+fn delegate(args: &DelegateArgs) -> Result<(), CliError> {
     let script = match args.form {
-        DelegationForm::SambaTool => in_domain(args).map(|rights| rights.samba_tool()),
-        DelegationForm::Dsacls => in_domain(args).and_then(|rights| rights.dsacls()),
-        DelegationForm::Openldap => on_server(args).map(|rights| rights.openldap()),
-        DelegationForm::Ds389 => on_server(args).map(|rights| rights.ds389()),
-        DelegationForm::AdLds => on_server(args).and_then(|rights| rights.ad_lds()),
+        DelegationFormat::SambaTool => in_domain(args).map(|rights| rights.samba_tool()),
+        DelegationFormat::Dsacls => in_domain(args).and_then(|rights| rights.dsacls()),
+        DelegationFormat::Openldap => on_server(args).map(|rights| rights.openldap()),
+        DelegationFormat::Ds389 => on_server(args).map(|rights| rights.ds389()),
+        DelegationFormat::AdLds => on_server(args).and_then(|rights| rights.ad_lds()),
     };
-    answer(script.map_err(Failure::usage)?.trim_end())
+    answer(script.map_err(CliError::usage)?.trim_end())
 }
 
-fn in_domain(args: &DelegateArgs) -> Result<Delegation, String> {
+fn in_domain(args: &DelegateArgs) -> Result<DomainDelegation, String> {
     let DelegateArgs { account, ou, attribute, container, push, .. } = args.clone();
     let push = push.map(|to| match to {
-        PushTo::Controllers => Push::Changes,
-        PushTo::ReadOnlyToo => Push::Passwords,
+        PushTarget::Controllers => PushRights::Changes,
+        PushTarget::ReadOnlyToo => PushRights::Passwords,
     });
     let account = account.parse().map_err(|why| format!("--account: {why}"))?;
-    Ok(Delegation { account, ous: ou, attribute, containers: container, push })
+    Ok(DomainDelegation { account, ous: ou, attribute, containers: container, push })
 }
 
 fn on_server(args: &DelegateArgs) -> Result<ServerDelegation, String> {
@@ -58,13 +58,13 @@ fn on_server(args: &DelegateArgs) -> Result<ServerDelegation, String> {
     ServerDelegation::new(&args.account, &args.ou, &args.attribute)
 }
 
-async fn set_account(args: AccountArgs) -> Result<(), Failure> {
+async fn set_account(args: AccountArgs) -> Result<(), CliError> {
     let AccountArgs { output, alias, bind_name } = args;
-    let client = Client::of(data_dir(&output.local.dir)?);
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let connection = connection_of(&config, &alias)?;
     let DirectoryEndpoint::Ldaps(present) = &connection.endpoint else {
-        return Err(Failure::usage(format!("the connection {alias} has no access account")));
+        return Err(CliError::usage(format!("the connection {alias} has no access account")));
     };
     let bind_name = bind_name.unwrap_or_else(|| present.bind_name.clone());
     let password = read_password()?;

@@ -3,25 +3,25 @@
 mod backup;
 mod check;
 pub(super) mod directory;
+mod email;
 mod host;
-mod mail;
 mod report;
-mod unanswered;
+mod request;
 
-use super::{Exit, Failure, answer, data_dir, log};
+use super::{CliError, CliExitCode, answer, data_dir, log};
 use crate::cli::args::DoctorArgs;
 use passquorum_domain::types::error_code::ErrorCode;
 
-pub(super) async fn run(args: &DoctorArgs) -> Result<Exit, Failure> {
+pub(super) async fn run(args: &DoctorArgs) -> Result<CliExitCode, CliError> {
     if !args.check {
-        return explain(args).map(|()| Exit::Done);
+        return explain(args).map(|()| CliExitCode::Success);
     }
     let report = check::run(&data_dir(&args.local.dir)?).await;
     answer(&if args.json { report.in_json().to_string() } else { report.in_words() })?;
     Ok(report.exit())
 }
 
-fn explain(args: &DoctorArgs) -> Result<(), Failure> {
+fn explain(args: &DoctorArgs) -> Result<(), CliError> {
     let Some(wanted) = &args.explain else {
         ErrorCode::ALL.iter().try_for_each(|code| answer(&format!("{code}: {}", code.meaning())))?;
         log(
@@ -32,7 +32,7 @@ fn explain(args: &DoctorArgs) -> Result<(), Failure> {
     };
     let found = ErrorCode::ALL.iter().find(|code| code.as_str().eq_ignore_ascii_case(wanted.trim()));
     let code = found.ok_or_else(|| {
-        Failure::usage(format!("there is no code {wanted}; `passquorum doctor` lists them all"))
+        CliError::usage(format!("there is no code {wanted}; `passquorum doctor` lists them all"))
     })?;
     answer(&format!("{code}\n{}\n{}", code.meaning(), code.remedy()))
 }

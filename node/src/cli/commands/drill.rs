@@ -4,22 +4,22 @@
 //!
 //! The nodes of the cluster are processes on loopback. Nothing else on the host is touched.
 
-mod breakdowns;
-mod claim;
 mod cluster;
 mod conditions;
+mod destructive;
+mod dmz;
 mod full_disk;
 mod journal;
 mod live;
 mod load;
-mod perimeter;
+mod lock;
 mod relay;
 mod report;
 mod restore_check;
 mod rotation;
 mod upgrade;
 
-use super::{Exit, Failure, answer, log};
+use super::{CliError, CliExitCode, answer, log};
 use crate::cli::args::{DrillArgs, DrillName};
 use crate::host::env::SystemEntropy;
 use crate::host::secret_file;
@@ -33,11 +33,11 @@ use std::time::Duration;
 use tokio::process::Command;
 
 /// A drill fails when one of its steps takes longer.
-const STEP: Duration = Duration::from_secs(60);
+const STEP_TIMEOUT: Duration = Duration::from_secs(60);
 
-pub(super) async fn run(args: DrillArgs) -> Result<(), Failure> {
+pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
     if args.earlier.is_some() && args.drill != DrillName::RollingUpgrade {
-        return Err(Failure::usage("--earlier is for rolling-upgrade"));
+        return Err(CliError::usage("--earlier is for rolling-upgrade"));
     }
     if args.live {
         return live::run(args).await;
@@ -54,13 +54,13 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), Failure> {
     let mut cluster = DrillCluster::plan(&dir, args.nodes, others)?;
     let done = tokio::select! {
         done = perform(&mut cluster, &args) => done,
-        _ = signal => Err(Failure::not_now("the drill was stopped")),
+        _ = signal => Err(CliError::not_now("the drill was stopped")),
     };
     cluster.stop().await;
     if args.own_mounts {
         full_disk::take_away(&dir);
     }
-    let report = done.map_err(|failure| Failure {
+    let report = done.map_err(|failure| CliError {
         message: format!("{}\nthe nodes' logs are in {}", failure.message, dir.display()),
         ..failure
     })?;
@@ -74,7 +74,7 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), Failure> {
     Ok(())
 }
 
-fn keep(report: &DrillReport, file: &Path, args: &DrillArgs) -> Result<(), Failure> {
+fn keep(report: &DrillReport, file: &Path, args: &DrillArgs) -> Result<(), CliError> {
     for file in std::iter::once(file).chain(args.report.as_deref()) {
         secret_file::write(file, report.json().as_bytes())?;
     }
@@ -86,11 +86,11 @@ fn first_line(error: &impl ToString) -> String {
     error.to_string().lines().next().unwrap_or_default().to_owned()
 }
 
-fn failed(message: String) -> Failure {
-    Failure { exit: Exit::Failed, message }
+fn failed(message: String) -> CliError {
+    CliError { exit: CliExitCode::Failed, message }
 }
 
-fn directory(given: Option<&Path>) -> Result<PathBuf, Failure> {
+fn directory(given: Option<&Path>) -> Result<PathBuf, CliError> {
     let dir = match given {
         Some(dir) => std::path::absolute(dir)?,
         None => {
@@ -100,7 +100,7 @@ fn directory(given: Option<&Path>) -> Result<PathBuf, Failure> {
     };
     std::fs::create_dir_all(&dir)?;
     if dir.read_dir()?.next().is_some() {
-        return Err(Failure::usage(format!(
+        return Err(CliError::usage(format!(
             "{} is not empty; empty it, or choose another --dir",
             dir.display()
         )));
@@ -108,12 +108,12 @@ fn directory(given: Option<&Path>) -> Result<PathBuf, Failure> {
     Ok(dir)
 }
 
-async fn perform(cluster: &mut DrillCluster, args: &DrillArgs) -> Result<DrillReport, Failure> {
+async fn perform(cluster: &mut DrillCluster, args: &DrillArgs) -> Result<DrillReport, CliError> {
     match args.drill {
-        DrillName::KillLeader => breakdowns::kill_leader(cluster).await?,
-        DrillName::LoseQuorum => breakdowns::lose_quorum(cluster).await?,
-        DrillName::RestoreBackup => breakdowns::restore_backup(cluster).await?,
-        DrillName::PartitionDmz => perimeter::partition(cluster).await?,
+        DrillName::KillLeader => destructive::kill_leader(cluster).await?,
+        DrillName::LoseQuorum => destructive::lose_quorum(cluster).await?,
+        DrillName::RestoreBackup => destructive::restore_backup(cluster).await?,
+        DrillName::PartitionDmz => dmz::partition(cluster).await?,
         DrillName::FullDisk => full_disk::fill(cluster).await?,
         DrillName::RotateKeys => rotation::rotate(cluster).await?,
         DrillName::RollingUpgrade => upgrade::roll(cluster, args.earlier.as_deref()).await?,
@@ -123,7 +123,7 @@ async fn perform(cluster: &mut DrillCluster, args: &DrillArgs) -> Result<DrillRe
 }
 
 /// Runs a command of this program for the node in a data directory.
-async fn own_command(dir: &Path, arguments: &[&str]) -> Result<String, Failure> {
+async fn own_command(dir: &Path, arguments: &[&str]) -> Result<String, CliError> {
     let ran = Command::new(std::env::current_exe()?)
         .args(arguments)
         .arg("--dir")

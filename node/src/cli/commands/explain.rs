@@ -1,54 +1,55 @@
 //! `policy explain`: shows which policy serves a user and why, and whether they can reset their password.
 
-use super::{Failure, answer, data_dir, plain};
+use super::{CliError, answer, data_dir, plain};
 use crate::cli::args::ExplainArgs;
-use crate::cli::client::Client;
+use crate::cli::client::LocalClient;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 #[derive(Deserialize)]
 #[serde(tag = "found", rename_all = "snake_case")]
-enum Explained {
-    Nobody,
+enum ExplainResult {
+    #[serde(rename = "nobody")]
+    NotFound,
     Several,
     One {
         dn: String,
         domain: String,
-        standing: Option<Summary>,
-        policies: Vec<Decided>,
-        verdict: Option<Summary>,
+        standing: Option<SummaryText>,
+        policies: Vec<ExplainedPolicy>,
+        verdict: Option<SummaryText>,
     },
 }
 
 /// A node of an earlier release sends none.
 #[derive(Deserialize)]
-struct Summary {
+struct SummaryText {
     text: String,
 }
 
 #[derive(Deserialize)]
-struct Decided {
+struct ExplainedPolicy {
     name: String,
     why: String,
     serves: bool,
 }
 
-pub(super) async fn run(args: &ExplainArgs) -> Result<(), Failure> {
+pub(super) async fn run(args: &ExplainArgs) -> Result<(), CliError> {
     let ExplainArgs { output, user } = args;
-    let client = Client::of(data_dir(&output.local.dir)?);
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
     let body = json!({ "name": user });
     let told: Value = client.post("/api/v1/users/explain", &body).await?;
     if output.json {
         return answer(&told.to_string());
     }
     match serde_json::from_value(told)
-        .map_err(|error| Failure::not_now(format!("the node's answer cannot be read: {error}")))?
+        .map_err(|error| CliError::not_now(format!("the node's answer cannot be read: {error}")))?
     {
-        Explained::Nobody => Err(Failure::not_now("no user of a domain has this name")),
-        Explained::Several => Err(Failure::not_now(
+        ExplainResult::NotFound => Err(CliError::not_now("no user of a domain has this name")),
+        ExplainResult::Several => Err(CliError::not_now(
             "more than one user has this name; use DOMAIN\\name or the user principal name",
         )),
-        Explained::One { dn, domain, standing, policies, verdict } => {
+        ExplainResult::One { dn, domain, standing, policies, verdict } => {
             answer(&format!("{} in {}", plain(&dn), plain(&domain)))?;
             if let Some(standing) = standing {
                 answer(&format!("standing: {}", plain(&standing.text)))?;

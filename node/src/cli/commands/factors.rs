@@ -1,23 +1,25 @@
 //! `factors`: enters the secrets that a tree of files cannot hold, and prints templates of providers. A secret is sent only
 //! over the node's local socket. The node seals it before it proposes the change.
 
-use super::{Failure, answer, data_dir, plain, secret_input, tell_warnings};
+use super::{CliError, answer, data_dir, plain, secret_input, tell_warnings};
 use crate::cli::args::{FactorsCommand, SetSecretArgs};
-use crate::cli::client::Client;
+use crate::cli::client::LocalClient;
 use crate::config_tree;
 use http::{Method, header};
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::config::factors::{FactorSettings, Provider, ProviderTemplate, Radius};
-use passquorum_sites_engine::configuration::service_secrets::{Holder, holders, pending, with_one_secret};
+use passquorum_domain::config::factors::{FactorSettings, MessageProvider, ProviderTemplate, RadiusSettings};
+use passquorum_sites_engine::configuration::service_secrets::{
+    SecretOwner, holders, pending, with_one_secret,
+};
 use secrecy::ExposeSecret as _;
 use serde_json::Value;
 use std::path::Path;
 
-const TEMPLATE: &str =
+const TEMPLATE_HINT: &str =
     "Add this to factors.toml, and fill in user and sender_id where the requests use them. Then enter the
 password or key with `passquorum factors set-secret provider:NAME --from factors.toml`.";
 
-pub(super) async fn run(command: FactorsCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: FactorsCommand) -> Result<(), CliError> {
     match command {
         FactorsCommand::SetSecret(args) => set_secret(&args).await,
         FactorsCommand::Templates { name: Some(name) } => answer(template(&name)?.trim_end()),
@@ -27,18 +29,18 @@ pub(super) async fn run(command: FactorsCommand) -> Result<(), Failure> {
     }
 }
 
-fn template(name: &str) -> Result<String, Failure> {
+fn template(name: &str) -> Result<String, CliError> {
     let unknown =
-        || Failure::usage(format!("{}: no such template; see passquorum factors templates", plain(name)));
+        || CliError::usage(format!("{}: no such template; see passquorum factors templates", plain(name)));
     let template = ProviderTemplate::ALL.into_iter().find(|one| one.key() == name).ok_or_else(unknown)?;
-    let provider = Provider {
+    let provider = MessageProvider {
         user: "ACCOUNT".to_owned(),
         sender_id: "SENDER".to_owned(),
         password: Some(pending()),
         ..template.provider(name.parse().map_err(|_| unknown())?)
     };
     let settings = FactorSettings { providers: vec![provider], ..FactorSettings::default() };
-    Ok(config_tree::factors_to_text(TEMPLATE, &settings)?)
+    Ok(config_tree::factors_to_text(TEMPLATE_HINT, &settings)?)
 }
 
 /// The service with this name, and the path of its secret.
@@ -46,7 +48,7 @@ fn find<'s>(
     settings: &'s mut FactorSettings,
     name: &str,
     place: &str,
-) -> Result<(String, Holder<'s>), Failure> {
+) -> Result<(String, SecretOwner<'s>), CliError> {
     let mut others = Vec::new();
     for (path, holder) in holders(settings) {
         if holder.name().eq_ignore_ascii_case(name) {
@@ -55,7 +57,7 @@ fn find<'s>(
         others.push(holder.name());
     }
     let others = if others.is_empty() { "none".to_owned() } else { others.join(", ") };
-    Err(Failure::usage(plain(&format!(
+    Err(CliError::usage(plain(&format!(
         "{place} has no service {name}; it has {others}. --from adds a new one from a file"
     ))))
 }
@@ -68,14 +70,15 @@ fn put<T: Clone>(items: &mut Vec<T>, item: &T, is_same: impl Fn(&T) -> bool) {
 }
 
 /// Copies one service from the written settings. The first RADIUS server brings the settings that all servers share.
-fn take_over(settings: &mut FactorSettings, mut written: FactorSettings, name: &str) -> Result<(), Failure> {
+fn take_over(settings: &mut FactorSettings, mut written: FactorSettings, name: &str) -> Result<(), CliError> {
     if settings.radius.is_none() && name.to_lowercase().starts_with("radius:") {
-        settings.radius = written.radius.clone().map(|radius| Radius { servers: Vec::new(), ..radius });
+        settings.radius =
+            written.radius.clone().map(|radius| RadiusSettings { servers: Vec::new(), ..radius });
     }
     match find(&mut written, name, "the file")?.1 {
-        Holder::Provider(new) => put(&mut settings.providers, new, |one| one.name == new.name),
-        Holder::Issuer(new) => put(&mut settings.issuers, new, |one| one.name == new.name),
-        Holder::Server(new) => {
+        SecretOwner::Provider(new) => put(&mut settings.providers, new, |one| one.name == new.name),
+        SecretOwner::Issuer(new) => put(&mut settings.issuers, new, |one| one.name == new.name),
+        SecretOwner::Server(new) => {
             if let Some(radius) = &mut settings.radius {
                 put(&mut radius.servers, new, |one| one.context() == new.context());
             }
@@ -84,12 +87,12 @@ fn take_over(settings: &mut FactorSettings, mut written: FactorSettings, name: &
     Ok(())
 }
 
-fn read(file: &Path, present: &RealmConfig) -> Result<FactorSettings, Failure> {
+fn read(file: &Path, present: &RealmConfig) -> Result<FactorSettings, CliError> {
     Ok(config_tree::factors_from_text(&file.display().to_string(), super::input_file::text(file)?, present)?)
 }
 
-async fn set_secret(args: &SetSecretArgs) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&args.output.local.dir)?);
+async fn set_secret(args: &SetSecretArgs) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
     let present: RealmConfig = client.get("/api/v1/config").await?;
     let mut settings = present.general.factors.clone();
     if let Some(file) = &args.from {

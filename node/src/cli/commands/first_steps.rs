@@ -1,22 +1,22 @@
 //! `policy add` and `access`: who may use the sites, which a new realm needs before an administrator can sign in to the Admin site.
 //! Everything else is done there. Other commands ask here which of these steps is next.
 
-use super::{Failure, answer, connection_of, data_dir, log, plain};
+use super::{CliError, answer, connection_of, data_dir, log, plain};
 use crate::cli::args::{AccessArgs, AccessCommand, AdminRoleName, PolicyArgs, SiteRole};
-use crate::cli::client::Client;
+use crate::cli::client::LocalClient;
 use crate::config::file;
 use crate::host::env::SystemEntropy;
 use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::policy::preset::Preset;
+use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
-use passquorum_sites_engine::configuration::starter;
+use passquorum_sites_engine::configuration::default_policy;
 use serde_json::{Value, json};
 use std::fmt;
 
 /// The configuration as this host's node has it. Reading it needs no majority.
-pub(super) const LOCAL_CONFIG: &str = "/api/v1/config?consistency=local";
+pub(super) const LOCAL_CONFIG_PATH: &str = "/api/v1/config?consistency=local";
 
 /// What a realm still lacks, and the command that adds it.
 pub(super) struct NextStep {
@@ -54,19 +54,19 @@ pub(super) fn next(config: &RealmConfig) -> Option<NextStep> {
 }
 
 /// Names the next step after a change, if one is left. The change is made, so a failure here is not reported.
-pub(super) async fn tell_next(client: &Client) {
+pub(super) async fn tell_next(client: &LocalClient) {
     let config = client.get("/api/v1/config").await.ok();
     if let Some(step) = config.as_ref().and_then(next) {
         log(&step.to_string());
     }
 }
 
-pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), Failure> {
+pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), CliError> {
     let PolicyArgs { local, name, alias, ous, groups, helpdesk_groups, preset } = args;
     if ous.is_empty() && groups.is_empty() {
-        return Err(Failure::usage("choose the users of the policy with --ou or --group"));
+        return Err(CliError::usage("choose the users of the policy with --ou or --group"));
     }
-    let client = Client::of(data_dir(&local.dir)?);
+    let client = LocalClient::of(data_dir(&local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let connection = connection_of(&config, &alias)?.id;
     let scope = UserScope {
@@ -76,49 +76,49 @@ pub(super) async fn add_policy(args: PolicyArgs) -> Result<(), Failure> {
         denied_groups: Vec::new(),
         denied_ous: Vec::new(),
     };
-    let mut policy = starter::policy(&name, scope, &SystemEntropy);
+    let mut policy = default_policy::policy(&name, scope, &SystemEntropy);
     let helpers = names("--helpdesk-group", &helpdesk_groups)?.into_iter();
     policy.helpdesk.groups = helpers.map(|group| RoleScope { connection, group }).collect();
     let mut factors = (*config.general.factors).clone();
     if let Some(preset) = preset {
-        factors = starter::factors_at(&config, Some(file::load(&data_dir(&local.dir)?)?.site_url));
-        let has_passkeys = starter::has_passkeys(&factors);
+        factors = default_policy::factors_at(&config, Some(file::load(&data_dir(&local.dir)?)?.site_url));
+        let has_passkeys = default_policy::has_passkeys(&factors);
         preset.apply(&mut policy, has_passkeys);
-        if !has_passkeys && preset != Preset::Classic {
+        if !has_passkeys && preset != PolicyPreset::Classic {
             log(
                 "Passkeys are left out, because they need a host name for the sites. Enter their address on the Factors page, then offer passkeys on the policy's Methods tab.",
             );
         }
     }
-    change(&client, &config, starter::change(&config, policy, factors, false)).await
+    change(&client, &config, default_policy::change(&config, policy, factors, false)).await
 }
 
-pub(super) async fn access(command: AccessCommand) -> Result<(), Failure> {
+pub(super) async fn access(command: AccessCommand) -> Result<(), CliError> {
     match command {
         AccessCommand::Set(args) => set_access(args).await,
         AccessCommand::ForgetClaim { local, user } => {
-            let client = Client::of(data_dir(&local.dir)?);
+            let client = LocalClient::of(data_dir(&local.dir)?);
             let body = json!({ "name": user }).to_string().into_bytes();
             client.send(http::Method::POST, "/api/v1/users/forget-claim", &[], body).await?;
             answer(&format!("the claimed role of {} is forgotten", plain(&user)))
         }
         AccessCommand::Link(local) => {
             let made: Value =
-                Client::of(data_dir(&local.dir)?).post("/api/v1/setup-link", &json!({})).await?;
+                LocalClient::of(data_dir(&local.dir)?).post("/api/v1/setup-link", &json!({})).await?;
             answer(made.get("link").and_then(Value::as_str).unwrap_or_default())
         }
     }
 }
 
-async fn set_access(args: AccessArgs) -> Result<(), Failure> {
+async fn set_access(args: AccessArgs) -> Result<(), CliError> {
     let AccessArgs { local, site, alias, groups, role, policies } = args;
     if site == SiteRole::Helpdesk && role != AdminRoleName::Full {
-        return Err(Failure::usage("--role applies to the Admin site only"));
+        return Err(CliError::usage("--role applies to the Admin site only"));
     }
     if role != AdminRoleName::PolicyAdministrator && !policies.is_empty() {
-        return Err(Failure::usage("use --policy only with --role policy-administrator"));
+        return Err(CliError::usage("use --policy only with --role policy-administrator"));
     }
-    let client = Client::of(data_dir(&local.dir)?);
+    let client = LocalClient::of(data_dir(&local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let connection = connection_of(&config, &alias)?.id;
     let scopes = names("--group", &groups)?.into_iter().map(|group| RoleScope { connection, group });
@@ -134,7 +134,7 @@ async fn set_access(args: AccessArgs) -> Result<(), Failure> {
     change(&client, &config, wanted).await
 }
 
-fn admin_role(config: &RealmConfig, role: AdminRoleName, policies: &[String]) -> Result<AdminRole, Failure> {
+fn admin_role(config: &RealmConfig, role: AdminRoleName, policies: &[String]) -> Result<AdminRole, CliError> {
     let id = |name: &String| {
         let found = config.policies.iter().find(|policy| policy.name.eq_ignore_ascii_case(name));
         found.map(|policy| policy.id).ok_or_else(|| {
@@ -144,7 +144,7 @@ fn admin_role(config: &RealmConfig, role: AdminRoleName, policies: &[String]) ->
             } else {
                 format!("there are: {}", known.join(", "))
             };
-            Failure::usage(format!("--policy {name}: there is no such policy; {known}"))
+            CliError::usage(format!("--policy {name}: there is no such policy; {known}"))
         })
     };
     Ok(match role {
@@ -158,14 +158,14 @@ fn admin_role(config: &RealmConfig, role: AdminRoleName, policies: &[String]) ->
     })
 }
 
-fn names(option: &str, texts: &[String]) -> Result<Vec<DistinguishedName>, Failure> {
+fn names(option: &str, texts: &[String]) -> Result<Vec<DistinguishedName>, CliError> {
     let name = |text: &String| {
-        DistinguishedName::parse(text).map_err(|error| Failure::usage(format!("{option} {text}: {error}")))
+        DistinguishedName::parse(text).map_err(|error| CliError::usage(format!("{option} {text}: {error}")))
     };
     texts.iter().map(name).collect()
 }
 
-async fn change(client: &Client, config: &RealmConfig, change: ConfigChange) -> Result<(), Failure> {
+async fn change(client: &LocalClient, config: &RealmConfig, change: ConfigChange) -> Result<(), CliError> {
     let body = json!({ "base": config.revision, "change": change });
     let changed: Value = client.post("/api/v1/config/changes", &body).await?;
     super::tell_warnings(&changed);

@@ -4,13 +4,13 @@
 pub(super) mod balancer;
 pub(super) mod site;
 
-use crate::cli::client::Client;
-use crate::cli::commands::Failure;
+use crate::cli::client::LocalClient;
+use crate::cli::commands::CliError;
 use crate::config::{NodeConfig, file};
 use crate::host::data_dir::DataDir;
 use crate::host::pid_file;
 use http::Method;
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use rustix::process::{Pid, Signal, kill_process};
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -22,17 +22,17 @@ use tokio::task::JoinHandle;
 use tokio::time::{Instant, timeout};
 
 /// A node that has not stopped within this time is killed.
-const END: Duration = Duration::from_secs(20);
-const PEERS_ABOVE_SITES: u16 = 100;
+const STOP_TIMEOUT: Duration = Duration::from_secs(20);
+const PEER_PORT_OFFSET: u16 = 100;
 /// The file of the embedded directory, which exists before any node.
-pub(super) const DIRECTORY: &str = "directory.json";
+pub(super) const DIRECTORY_FILE: &str = "directory.json";
 
 #[derive(Debug, Clone)]
 pub(super) struct DemoNode {
     /// Counted from 1. It is also the Raft id, since the nodes join in order.
     pub(super) id: u64,
     pub(super) config: NodeConfig,
-    pub(super) role: Role,
+    pub(super) role: NodeRole,
     program: PathBuf,
     log: PathBuf,
 }
@@ -48,7 +48,7 @@ impl DemoNode {
         self.config.data.settings().exists()
     }
 
-    pub(super) fn restart(&self) -> Result<Vec<String>, Failure> {
+    pub(super) fn restart(&self) -> Result<Vec<String>, CliError> {
         let program = self.program.to_string_lossy().into_owned();
         let dir = self.config.data.path().to_string_lossy().into_owned();
         Ok(vec![program, "run".to_owned(), "--dir".to_owned(), dir])
@@ -66,23 +66,23 @@ impl DemoNode {
     }
 }
 
-struct Child {
+struct NodeProcess {
     pid: u32,
     ended: JoinHandle<()>,
 }
 
 /// All nodes, and the processes that this program started.
-pub(super) struct Fleet {
+pub(super) struct NodeFleet {
     nodes: Vec<DemoNode>,
-    children: BTreeMap<u64, Child>,
+    children: BTreeMap<u64, NodeProcess>,
     /// The embedded directory that all nodes share.
     pub(super) directory: PathBuf,
 }
 
-impl Fleet {
+impl NodeFleet {
     /// Plans voters below a directory. Nodes that exist keep their settings.
-    pub(super) fn plan(dir: &Path, nodes: u16, base_port: u16) -> Result<Self, Failure> {
-        let directory = dir.join(DIRECTORY);
+    pub(super) fn plan(dir: &Path, nodes: u16, base_port: u16) -> Result<Self, CliError> {
+        let directory = dir.join(DIRECTORY_FILE);
         let program = std::env::current_exe()?;
         let node = |number: u16| {
             let data = DataDir::at(&dir.join(format!("node-{number}")));
@@ -90,7 +90,7 @@ impl Fleet {
                 file::load(&data)?
             } else {
                 let site = base_port.saturating_add(number - 1);
-                let peers = site.saturating_add(PEERS_ABOVE_SITES);
+                let peers = site.saturating_add(PEER_PORT_OFFSET);
                 let site = format!("127.0.0.1:{site}").parse()?;
                 let peers = format!("127.0.0.1:{peers}").parse()?;
                 let mut config = NodeConfig::new(data, format!("node-{number}"), peers, site, None);
@@ -102,7 +102,7 @@ impl Fleet {
             let log = dir.join(format!("node-{number}.log"));
             let id = u64::from(number);
             let program = program.clone();
-            Ok::<_, Failure>(DemoNode { id, config, role: Role::Voter, program, log })
+            Ok::<_, CliError>(DemoNode { id, config, role: NodeRole::Voter, program, log })
         };
         let nodes = (1..=nodes).map(node).collect::<Result<Vec<_>, _>>()?;
         Ok(Self { nodes, children: BTreeMap::new(), directory })
@@ -126,41 +126,42 @@ impl Fleet {
     }
 
     /// Starts a node's process and writes its log to a file.
-    pub(super) fn spawn(&mut self, node: &DemoNode) -> Result<(), Failure> {
+    pub(super) fn spawn(&mut self, node: &DemoNode) -> Result<(), CliError> {
         let log = File::options().create(true).append(true).open(&node.log)?;
         let argv = node.restart()?;
         let (program, arguments) =
-            argv.split_first().ok_or_else(|| Failure::not_now("the program has no name"))?;
+            argv.split_first().ok_or_else(|| CliError::not_now("the program has no name"))?;
         let mut child = Command::new(program)
             .args(arguments)
             .stdin(Stdio::null())
             .stdout(log.try_clone()?)
             .stderr(log)
             .spawn()?;
-        let pid = child.id().ok_or_else(|| Failure::not_now("the node stopped at once"))?;
+        let pid = child.id().ok_or_else(|| CliError::not_now("the node stopped at once"))?;
         // Waiting also reaps the process, so that a killed node leaves no zombie behind.
         let ended = tokio::spawn(async move { drop(child.wait().await) });
-        self.children.insert(node.id, Child { pid, ended });
+        self.children.insert(node.id, NodeProcess { pid, ended });
         Ok(())
     }
 
     /// Starts a node and waits until it has written its process id, so that a second call finds it running.
-    pub(super) async fn start_unless_running(&mut self, node: &DemoNode) -> Result<(), Failure> {
+    pub(super) async fn start_unless_running(&mut self, node: &DemoNode) -> Result<(), CliError> {
         if node.pid().is_none() {
             self.spawn(node)?;
         }
-        let failed =
-            || Failure::not_now(format!("node {} did not start; its log is {}", node.id, node.log.display()));
-        until(END, || async { node.pid().map(drop) }).await.ok_or_else(failed)
+        let failed = || {
+            CliError::not_now(format!("node {} did not start; its log is {}", node.id, node.log.display()))
+        };
+        until(STOP_TIMEOUT, || async { node.pid().map(drop) }).await.ok_or_else(failed)
     }
 
-    pub(super) async fn wait_until_ready(&self, node: &DemoNode, deadline: Duration) -> Result<(), Failure> {
-        let client = Client::of(node.config.data.clone());
+    pub(super) async fn wait_until_ready(&self, node: &DemoNode, deadline: Duration) -> Result<(), CliError> {
+        let client = LocalClient::of(node.config.data.clone());
         let child = self.children.get(&node.id);
         let failed = |what: &str| {
             let id = node.id;
             let log = node.log.display();
-            Failure::not_now(format!("node {id} {what}; its log is {log}\n{}", node.last_words()))
+            CliError::not_now(format!("node {id} {what}; its log is {log}\n{}", node.last_words()))
         };
         let ready = until(deadline, || async {
             if child.is_some_and(|child| child.ended.is_finished()) {
@@ -203,18 +204,18 @@ impl Fleet {
     }
 }
 
-async fn stop(node: DemoNode, child: Option<Child>) {
+async fn stop(node: DemoNode, child: Option<NodeProcess>) {
     let running = child.filter(|child| !child.ended.is_finished());
     let pids = || node.pid().into_iter().chain(running.as_ref().map(|child| child.pid));
     pids().for_each(|pid| signal(pid, Signal::TERM));
     // A suspended node handles the signal only after it continues.
     pids().for_each(|pid| signal(pid, Signal::CONT));
-    if timeout(END, gone(&node)).await.is_err() {
+    if timeout(STOP_TIMEOUT, gone(&node)).await.is_err() {
         pids().for_each(|pid| signal(pid, Signal::KILL));
         gone(&node).await;
     }
     if let Some(child) = running
-        && timeout(END, child.ended).await.is_err()
+        && timeout(STOP_TIMEOUT, child.ended).await.is_err()
     {
         signal(child.pid, Signal::KILL);
     }

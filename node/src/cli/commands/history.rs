@@ -1,40 +1,40 @@
 //! `history`: the stores that keep audit records beyond the window. A database's password is sent only over the node's
 //! local socket.
 
-use super::{Failure, confirm, data_dir, day, log, print, secret_input};
-use crate::cli::args::{EraseArgs, HistoryCommand, MoveHistoryArgs, Output};
-use crate::cli::client::Client;
+use super::{CliError, confirm, data_dir, day, log, print, secret_input};
+use crate::cli::args::{EraseArgs, HistoryCommand, MoveHistoryArgs, OutputArgs};
+use crate::cli::client::LocalClient;
 use crate::host::bounded_file;
 use passquorum_domain::ports::history_admin::{
-    ChainFinding, ChainFindingKind, Extent, HistoryStatus, MoveStep, StoreStatus, StoreVerification,
+    ChainFinding, ChainFindingKind, HistoryStatus, MoveStep, StoreExtent, StoreStatus, StoreVerification,
 };
-use passquorum_text::Certificates;
+use passquorum_text::CertificateFile;
 use secrecy::ExposeSecret as _;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::path::Path;
 
-const HISTORY: &str = "/api/v1/history";
+const HISTORY_PATH: &str = "/api/v1/history";
 
 #[derive(Deserialize)]
-struct Verified {
+struct VerificationList {
     stores: Vec<StoreVerification>,
 }
 
-fn client(output: &Output) -> Result<Client, Failure> {
-    Ok(Client::of(data_dir(&output.local.dir)?))
+fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
+    Ok(LocalClient::of(data_dir(&output.local.dir)?))
 }
 
-pub(super) async fn run(command: HistoryCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: HistoryCommand) -> Result<(), CliError> {
     match command {
-        HistoryCommand::Status(output) => print(&output, client(&output)?.get(HISTORY).await?, status),
+        HistoryCommand::Status(output) => print(&output, client(&output)?.get(HISTORY_PATH).await?, status),
         HistoryCommand::Verify(output) => verify(&output).await,
         HistoryCommand::Erase(args) => erase(&args).await,
         HistoryCommand::Move(args) => move_to(&args).await,
     }
 }
 
-fn status(status: HistoryStatus) -> Result<Vec<String>, Failure> {
+fn status(status: HistoryStatus) -> Result<Vec<String>, CliError> {
     let HistoryStatus { retention_days, last_record, copied, embedded, database } = status;
     let mut lines = vec![format!(
         "The history keeps entries for {retention_days} days. The last record is {last_record}."
@@ -54,7 +54,7 @@ fn status(status: HistoryStatus) -> Result<Vec<String>, Failure> {
 }
 
 fn store(kind: &str, StoreStatus { location, extent, problem }: StoreStatus) -> impl Iterator<Item = String> {
-    let held = extent.map(|Extent { entries, users, first, last }| match first.zip(last) {
+    let held = extent.map(|StoreExtent { entries, users, first, last }| match first.zip(last) {
         Some((first, last)) => format!(
             "  {entries} entries, from record {} of {} to record {} of {}; {users} users",
             first.seq,
@@ -72,7 +72,7 @@ fn store(kind: &str, StoreStatus { location, extent, problem }: StoreStatus) -> 
 
 fn finding(&ChainFinding { kind, seq }: &ChainFinding) -> String {
     match kind {
-        ChainFindingKind::Begun => format!("  the store began with record {seq}"),
+        ChainFindingKind::Started => format!("  the store began with record {seq}"),
         ChainFindingKind::Expired => format!("  the entries before record {seq} have expired"),
         ChainFindingKind::Fork => {
             format!("  the realm was restored or recovered, and went on with record {seq}")
@@ -82,10 +82,10 @@ fn finding(&ChainFinding { kind, seq }: &ChainFinding) -> String {
     }
 }
 
-async fn verify(output: &Output) -> Result<(), Failure> {
-    let answered: Value = client(output)?.post(&format!("{HISTORY}/verify"), &json!({})).await?;
-    let is_whole = Verified::deserialize(&answered)?.stores.iter().all(|store| store.faults == 0);
-    print(output, answered, |Verified { stores }| {
+async fn verify(output: &OutputArgs) -> Result<(), CliError> {
+    let answered: Value = client(output)?.post(&format!("{HISTORY_PATH}/verify"), &json!({})).await?;
+    let is_whole = VerificationList::deserialize(&answered)?.stores.iter().all(|store| store.faults == 0);
+    print(output, answered, |VerificationList { stores }| {
         let lines = stores.iter().flat_map(|StoreVerification { location, entries, faults, findings }| {
             let verdict = match faults {
                 0 => "none was changed, added or removed".to_owned(),
@@ -97,15 +97,16 @@ async fn verify(output: &Output) -> Result<(), Failure> {
         });
         Ok(lines.collect())
     })?;
-    let faulty = || Failure::failed("the history has faults; docs/history.md says how to fill a store again");
+    let faulty =
+        || CliError::failed("the history has faults; docs/history.md says how to fill a store again");
     is_whole.then_some(()).ok_or_else(faulty)
 }
 
-async fn erase(EraseArgs { output, user, yes }: &EraseArgs) -> Result<(), Failure> {
+async fn erase(EraseArgs { output, user, yes }: &EraseArgs) -> Result<(), CliError> {
     if !yes {
         confirm::by_name("the user's name", user, "--yes")?;
     }
-    let erased = client(output)?.post(&format!("{HISTORY}/erase"), &json!({ "name": user })).await?;
+    let erased = client(output)?.post(&format!("{HISTORY_PATH}/erase"), &json!({ "name": user })).await?;
     print(output, erased, |_: Value| {
         Ok(vec![format!(
             "Each store now destroys the name of {user} and the notes about them. A stopped node does so when it starts."
@@ -113,13 +114,13 @@ async fn erase(EraseArgs { output, user, yes }: &EraseArgs) -> Result<(), Failur
     })
 }
 
-fn authorities(file: &Path) -> Result<String, Failure> {
-    let refused = |why: String| Failure::usage(format!("--authorities {}: {why}", file.display()));
+fn authorities(file: &Path) -> Result<String, CliError> {
+    let refused = |why: String| CliError::usage(format!("--authorities {}: {why}", file.display()));
     let saved = bounded_file::read(file).map_err(|error| refused(error.to_string()))?;
-    Ok(Certificates::read(&saved).map_err(|error| refused(error.to_string()))?.to_pem())
+    Ok(CertificateFile::read(&saved).map_err(|error| refused(error.to_string()))?.to_pem())
 }
 
-async fn move_to(args: &MoveHistoryArgs) -> Result<(), Failure> {
+async fn move_to(args: &MoveHistoryArgs) -> Result<(), CliError> {
     let client = client(&args.output)?;
     let database = match &args.to {
         Some(address) => {
@@ -136,7 +137,7 @@ async fn move_to(args: &MoveHistoryArgs) -> Result<(), Failure> {
     let request = json!({ "database": database, "abandon": args.abandon });
     let mut copied = 0;
     loop {
-        let step: MoveStep = client.post(&format!("{HISTORY}/move"), &request).await?;
+        let step: MoveStep = client.post(&format!("{HISTORY_PATH}/move"), &request).await?;
         copied += step.copied;
         if step.done {
             break;

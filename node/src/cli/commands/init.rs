@@ -1,17 +1,17 @@
 //! `init`: creates a new realm with this host as its first node.
 
-use super::{Failure, answer, input_file, join};
+use super::{CliError, answer, input_file, join};
 use crate::cli::args::InitArgs;
 use crate::config::{NodeConfig, file};
-use crate::host::env::{Env, SystemClock};
+use crate::host::env::{NodeEnv, SystemClock};
 use crate::host::secret_file;
-use crate::keys::authority::NewAuthority;
-use crate::keys::bootstrap::{Bootstrap, FIRST_NODE};
+use crate::keys::bootstrap::{FIRST_NODE, RealmBootstrap};
+use crate::keys::ca::NewCa;
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::{KeyFolder, NewKeys};
 use crate::server::compose;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
-use passquorum_domain::ports::{Clock as _, Consensus as _, Upgrades as _, fresh_uuid};
+use passquorum_domain::ports::{Clock as _, Consensus as _, UpgradeAdmin as _, fresh_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::types::ids::RequestId;
@@ -20,7 +20,7 @@ use passquorum_sites_engine::configuration::setup;
 use std::path::Path;
 use zeroize::Zeroizing;
 
-pub(super) async fn run(args: InitArgs) -> Result<(), Failure> {
+pub(super) async fn run(args: InitArgs) -> Result<(), CliError> {
     let config = join::settings(&args.node)?;
     let authority = args.authority_cert.as_deref().zip(args.authority_key.as_deref());
     let authority = authority.map(|(certificate, key)| bring(certificate, key)).transpose()?;
@@ -36,12 +36,12 @@ pub(super) async fn run(args: InitArgs) -> Result<(), Failure> {
 }
 
 /// Reads the files of the operator's own authority.
-fn bring(certificate: &Path, key: &Path) -> Result<NewAuthority, Failure> {
+fn bring(certificate: &Path, key: &Path) -> Result<NewCa, CliError> {
     let certificate = input_file::authorities(certificate)?;
     let key = passquorum_text::plain_pem(&secret_file::read(key)?)
-        .map_err(|error| Failure::usage(format!("--authority-key: {error}")))?;
-    NewAuthority::bring(&certificate, &Zeroizing::new(key), SystemClock.now())
-        .map_err(|error| Failure::usage(error.to_string()))
+        .map_err(|error| CliError::usage(format!("--authority-key: {error}")))?;
+    NewCa::bring(&certificate, &Zeroizing::new(key), SystemClock.now())
+        .map_err(|error| CliError::usage(error.to_string()))
 }
 
 /// Creates the realm and writes everything that `run` needs. Returns the realm key, so that the caller can encrypt
@@ -49,24 +49,30 @@ fn bring(certificate: &Path, key: &Path) -> Result<NewAuthority, Failure> {
 pub(super) async fn found(
     config: &NodeConfig,
     realm: RealmConfig,
-    authority: Option<NewAuthority>,
-) -> Result<Keyring, Failure> {
-    found_with(&Env::real()?, config, realm, authority, async |_, _| Ok(())).await
+    authority: Option<NewCa>,
+) -> Result<Keyring, CliError> {
+    found_with(&NodeEnv::real()?, config, realm, authority, async |_, _| Ok(())).await
 }
 
 /// The same in this environment. `fill` may propose further commands before the cluster stops.
 pub(super) async fn found_with(
-    env: &Env,
+    env: &NodeEnv,
     config: &NodeConfig,
     realm: RealmConfig,
-    authority: Option<NewAuthority>,
-    fill: impl AsyncFnOnce(&Cluster, &Keyring) -> Result<(), Failure>,
-) -> Result<Keyring, Failure> {
+    authority: Option<NewCa>,
+    fill: impl AsyncFnOnce(&Cluster, &Keyring) -> Result<(), CliError>,
+) -> Result<Keyring, CliError> {
     config.data.create()?;
     let keys = NewKeys::generate(env.entropy.as_ref())?;
     let first = join::introduce(config, &keys);
-    let bootstrap =
-        Bootstrap::prepare(&keys, authority, first, RealmConfig::empty(), env.clock.as_ref(), &env.entropy)?;
+    let bootstrap = RealmBootstrap::prepare(
+        &keys,
+        authority,
+        first,
+        RealmConfig::empty(),
+        env.clock.as_ref(),
+        &env.entropy,
+    )?;
     let folder = KeyFolder { path: config.data.keys(), protection: env.protection.clone() };
     let keys = keys.save(&folder, &bootstrap.certificate, &bootstrap.authority)?;
     let cluster = compose::start_cluster(config, compose::peer_tls(&keys)?, env).await?;

@@ -1,32 +1,33 @@
 //! Reads files that operators pass to a command: text in any common encoding, and certificates in any common form.
 
-use super::{Failure, log, plain};
-use crate::config_tree::{Tree, folder};
+use super::{CliError, log, plain};
+use crate::config_tree::{ConfigTree, folder};
 use crate::host::bounded_file;
-use passquorum_text::{Certificates, decode};
+use passquorum_text::{CertificateFile, decode};
 use std::path::Path;
 
-fn bytes(file: &Path) -> Result<Vec<u8>, Failure> {
-    bounded_file::read(file).map_err(|error| Failure::usage(format!("{}: {error}", file.display())))
+fn bytes(file: &Path) -> Result<Vec<u8>, CliError> {
+    bounded_file::read(file).map_err(|error| CliError::usage(format!("{}: {error}", file.display())))
 }
 
-pub(super) fn text(file: &Path) -> Result<String, Failure> {
+pub(super) fn text(file: &Path) -> Result<String, CliError> {
     let decoded =
-        decode(&bytes(file)?).map_err(|why| Failure::usage(format!("{}: {why}", file.display())))?;
+        decode(&bytes(file)?).map_err(|why| CliError::usage(format!("{}: {why}", file.display())))?;
     if let Some(assumption) = decoded.assumption() {
         log(&format!("warning: {}: {assumption}", file.display()));
     }
     Ok(decoded.text)
 }
 
-pub(super) fn tree(folder: &Path) -> Result<Tree, Failure> {
+pub(super) fn tree(folder: &Path) -> Result<ConfigTree, CliError> {
     Ok(folder::read(folder, |warning| log(&format!("warning: {}", plain(&warning))))?)
 }
 
 /// The certificates of a file as PEM. A private key in the file is ignored, and the operator gets a warning.
-pub(super) fn authorities(file: &Path) -> Result<String, Failure> {
+pub(super) fn authorities(file: &Path) -> Result<String, CliError> {
     let name = file.display();
-    let found = Certificates::read(&bytes(file)?).map_err(|why| Failure::usage(format!("{name}: {why}")))?;
+    let found =
+        CertificateFile::read(&bytes(file)?).map_err(|why| CliError::usage(format!("{name}: {why}")))?;
     if found.had_key {
         log(&format!(
             "{name} also contains a private key; only its certificates were used. Keep the key only where it is needed."
@@ -45,7 +46,7 @@ mod tests {
         let file = folder.path().join("ca.pem");
         let refused = |content: &[u8]| {
             std::fs::write(&file, content).unwrap();
-            let Failure { message, .. } = authorities(&file).unwrap_err();
+            let CliError { message, .. } = authorities(&file).unwrap_err();
             assert!(message.starts_with(&file.display().to_string()), "{message}");
             message
         };

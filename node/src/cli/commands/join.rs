@@ -1,13 +1,13 @@
 //! `join`: makes this host a node of a realm, with a single-use token.
 
 use super::ownership::own_data_dir;
-use super::{Exit, Failure, answer, secret_input};
+use super::{CliError, CliExitCode, answer, secret_input};
 use crate::cli::args::{JoinArgs, NewNodeArgs};
 use crate::cli::discover;
 use crate::cli::join_client::{self, JoinError};
 use crate::config::{HostPort, NodeConfig, SiteUrl, file};
 use crate::host::data_dir::DataDir;
-use crate::host::env::Env;
+use crate::host::env::NodeEnv;
 use crate::keys::node_keys::{KeyFolder, NewKeys};
 use crate::keys::token::JoinTokenText;
 use passquorum_domain::ports::{JoinGrant, JoinRequest};
@@ -17,9 +17,9 @@ use secrecy::ExposeSecret;
 use std::net::{IpAddr, ToSocketAddrs as _};
 use zeroize::Zeroizing;
 
-pub(super) async fn run(args: JoinArgs) -> Result<(), Failure> {
+pub(super) async fn run(args: JoinArgs) -> Result<(), CliError> {
     let token = args.token.ok_or_else(|| {
-        Failure::usage(
+        CliError::usage(
             "--token is missing; create one on a voter with: passquorum token create --role voter. Then add --token - here, \
              which asks for it",
         )
@@ -32,7 +32,9 @@ pub(super) async fn run(args: JoinArgs) -> Result<(), Failure> {
         token => Zeroizing::new(token.to_owned()),
     };
     let servers = match &args.discover {
-        Some(domain) => discover::sites(domain).await.map_err(|error| Failure::not_now(error.to_string()))?,
+        Some(domain) => {
+            discover::sites(domain).await.map_err(|error| CliError::not_now(error.to_string()))?
+        }
         None => args.server,
     };
     let grant = join(&config, &servers, &text).await?;
@@ -44,13 +46,13 @@ pub(super) async fn run(args: JoinArgs) -> Result<(), Failure> {
 }
 
 /// The settings of a new node. Its directory must not contain a node yet.
-pub(super) fn settings(args: &NewNodeArgs) -> Result<NodeConfig, Failure> {
+pub(super) fn settings(args: &NewNodeArgs) -> Result<NodeConfig, CliError> {
     let data = own_data_dir(&args.local.dir)?;
     refuse_existing(&data)?;
     refuse_unwritable(&data)?;
     let name = args.name.trim();
     if !(1..=100).contains(&name.chars().count()) || name.chars().any(char::is_control) {
-        return Err(Failure::usage("--name: use 1 to 100 characters, none of them control characters"));
+        return Err(CliError::usage("--name: use 1 to 100 characters, none of them control characters"));
     }
     let cluster = args.cluster_address.clone();
     let site = args.site_address.clone();
@@ -74,11 +76,11 @@ fn listen(cluster: &HostPort, find: impl Fn(&str) -> Vec<IpAddr>) -> Option<Host
     is_loopback.then(|| format!("0.0.0.0:{port}").parse().ok()).flatten()
 }
 
-pub(super) fn refuse_existing(data: &DataDir) -> Result<(), Failure> {
+pub(super) fn refuse_existing(data: &DataDir) -> Result<(), CliError> {
     if data.settings().exists() || data.keys().join("node.key").exists() || data.store().exists() {
         let dir = data.path().display();
         let start = data.start_command();
-        return Err(Failure::usage(format!(
+        return Err(CliError::usage(format!(
             "{dir} already contains a node; choose another --dir, or start it with: {start}"
         )));
     }
@@ -86,10 +88,10 @@ pub(super) fn refuse_existing(data: &DataDir) -> Result<(), Failure> {
 }
 
 /// `join` would otherwise notice this only after it has used up its token.
-fn refuse_unwritable(data: &DataDir) -> Result<(), Failure> {
+fn refuse_unwritable(data: &DataDir) -> Result<(), CliError> {
     let Some(nearest) = data.path().ancestors().find(|folder| folder.exists()) else { return Ok(()) };
     rustix::fs::access(nearest, rustix::fs::Access::WRITE_OK).map_err(|error| {
-        Failure::failed(format!(
+        CliError::failed(format!(
             "cannot write to {}: {error}; nothing was changed. Choose a directory of this user with --dir",
             nearest.display()
         ))
@@ -110,9 +112,9 @@ pub(super) async fn join(
     config: &NodeConfig,
     servers: &[SiteUrl],
     token: &str,
-) -> Result<JoinGrant, Failure> {
-    let parsed = JoinTokenText::parse(token).map_err(|error| Failure::usage(error.to_string()))?;
-    let env = Env::real()?;
+) -> Result<JoinGrant, CliError> {
+    let parsed = JoinTokenText::parse(token).map_err(|error| CliError::usage(error.to_string()))?;
+    let env = NodeEnv::real()?;
     let keys = NewKeys::generate(env.entropy.as_ref())?;
     let request =
         JoinRequest { token: parsed.reveal(), node: introduce(config, &keys), csr: keys.signing_request()? };
@@ -130,13 +132,14 @@ pub(super) async fn join(
             Err(JoinError::Refused(problem))
                 if problem.is_temporary() && problem.code != ErrorCode::UnknownOutcome.as_str() =>
             {
-                Failure::not_now(format!("{server}: {problem}"))
+                CliError::not_now(format!("{server}: {problem}"))
             }
             Err(JoinError::Refused(problem)) => {
-                refusals.push(Failure { exit: Exit::Failed, message: format!("{server}: {problem}") });
+                refusals
+                    .push(CliError { exit: CliExitCode::Failed, message: format!("{server}: {problem}") });
                 break;
             }
-            Err(error @ JoinError::Unreachable { .. }) => Failure::not_now(format!(
+            Err(error @ JoinError::Unreachable { .. }) => CliError::not_now(format!(
                 "{error}; the token is not used up. --server takes the site address of a running voter, such as \
                  https://HOST:8443; see there: passquorum status"
             )),
@@ -152,10 +155,10 @@ pub(super) async fn join(
 }
 
 /// The answers of all servers that were tried. The last one decides the exit code.
-fn all_of(refusals: &[Failure]) -> Failure {
-    let Some(last) = refusals.last() else { return Failure::usage("--server: name a site of the realm") };
+fn all_of(refusals: &[CliError]) -> CliError {
+    let Some(last) = refusals.last() else { return CliError::usage("--server: name a site of the realm") };
     let messages: Vec<&str> = refusals.iter().map(|refusal| refusal.message.as_str()).collect();
-    Failure { exit: last.exit, message: messages.join("\n") }
+    CliError { exit: last.exit, message: messages.join("\n") }
 }
 
 #[cfg(test)]

@@ -1,22 +1,22 @@
 //! `keys`: shows, replaces and deletes the realm's data keys.
 
-use super::{Failure, answer, data_dir};
-use crate::cli::args::{KeysCommand, Output, RetireArgs};
-use crate::cli::client::Client;
+use super::{CliError, answer, data_dir};
+use crate::cli::args::{KeysCommand, OutputArgs, RetireArgs};
+use crate::cli::client::LocalClient;
 use http::Method;
-use passquorum_domain::state::realm_keys::{RealmKeys, Uses};
+use passquorum_domain::state::realm_keys::{KeyUseCounts, RealmKeys};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 #[derive(Serialize, Deserialize)]
-struct Keys {
+struct KeyListing {
     #[serde(flatten)]
     keys: RealmKeys,
-    uses: BTreeMap<u32, Uses>,
+    uses: BTreeMap<u32, KeyUseCounts>,
 }
 
-pub(super) async fn run(command: KeysCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: KeysCommand) -> Result<(), CliError> {
     match command {
         KeysCommand::Status(output) => status(&output).await,
         KeysCommand::Rotate(output) => rotate(&output).await,
@@ -24,21 +24,21 @@ pub(super) async fn run(command: KeysCommand) -> Result<(), Failure> {
     }
 }
 
-fn client(output: &Output) -> Result<Client, Failure> {
-    Ok(Client::of(data_dir(&output.local.dir)?))
+fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
+    Ok(LocalClient::of(data_dir(&output.local.dir)?))
 }
 
-async fn status(output: &Output) -> Result<(), Failure> {
-    let keys: Keys = client(output)?.get("/api/v1/keys").await?;
+async fn status(output: &OutputArgs) -> Result<(), CliError> {
+    let keys: KeyListing = client(output)?.get("/api/v1/keys").await?;
     if output.json {
         return answer(&serde_json::to_string(&keys)?);
     }
     answer(&render(&keys))
 }
 
-fn render(Keys { keys, uses }: &Keys) -> String {
+fn render(KeyListing { keys, uses }: &KeyListing) -> String {
     let line = |generation: u32, what: &str| {
-        let Uses { to_reseal, audit } = uses.get(&generation).copied().unwrap_or_default();
+        let KeyUseCounts { to_reseal, audit } = uses.get(&generation).copied().unwrap_or_default();
         format!("\n{generation:>4}  {what:<24} {to_reseal:>8} {audit:>8}")
     };
     let mut out = format!("{:>4}  {:<24} {:>8} {:>8}", "key", "", "values", "audit");
@@ -56,7 +56,7 @@ fn render(Keys { keys, uses }: &Keys) -> String {
     out
 }
 
-async fn rotate(output: &Output) -> Result<(), Failure> {
+async fn rotate(output: &OutputArgs) -> Result<(), CliError> {
     let begun: Value = client(output)?.post("/api/v1/keys/rotate", &json!({})).await?;
     if output.json {
         return answer(&begun.to_string());
@@ -65,7 +65,7 @@ async fn rotate(output: &Output) -> Result<(), Failure> {
     answer(&format!("the nodes are receiving data key {generation}; see passquorum keys status"))
 }
 
-async fn retire(args: &RetireArgs) -> Result<(), Failure> {
+async fn retire(args: &RetireArgs) -> Result<(), CliError> {
     let path = format!("/api/v1/keys/{}", args.generation);
     client(&args.output)?.send(Method::DELETE, &path, &[], Vec::new()).await?;
     if args.output.json {

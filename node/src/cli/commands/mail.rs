@@ -1,13 +1,13 @@
 //! `mail`: the mail servers, a test mail, and the outbox. A password is read from standard input and sent only over
 //! the node's local socket. The node encrypts it before it proposes the change.
 
-use super::{Failure, answer, data_dir, input_file, secret_input};
-use crate::cli::args::{MailCommand, Output, RetryMailArgs, SetMailArgs, TestMailArgs};
-use crate::cli::client::Client;
+use super::{CliError, answer, data_dir, input_file, secret_input};
+use crate::cli::args::{MailCommand, OutputArgs, RetryMailArgs, SetMailArgs, TestMailArgs};
+use crate::cli::client::LocalClient;
 use http::{Method, header};
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::mail::{
-    MailResult, MailSecurity, MailServer, MailSettings, MailTrouble, OauthClient, OutboxCount,
+use passquorum_domain::email::{
+    EmailDeliveryError, EmailResult, EmailSettings, OauthClient, OutboxCount, SmtpSecurity, SmtpServer,
 };
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
@@ -16,7 +16,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use zeroize::Zeroizing;
 
-pub(super) async fn run(command: MailCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: MailCommand) -> Result<(), CliError> {
     match command {
         MailCommand::Servers(output) => servers(&output).await,
         MailCommand::Set(args) => set(&args).await,
@@ -26,11 +26,11 @@ pub(super) async fn run(command: MailCommand) -> Result<(), Failure> {
     }
 }
 
-fn client(output: &Output) -> Result<Client, Failure> {
-    Ok(Client::of(data_dir(&output.local.dir)?))
+fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
+    Ok(LocalClient::of(data_dir(&output.local.dir)?))
 }
 
-async fn servers(output: &Output) -> Result<(), Failure> {
+async fn servers(output: &OutputArgs) -> Result<(), CliError> {
     let config: RealmConfig = client(output)?.get("/api/v1/config").await?;
     let Some(mail) = config.general.mail else {
         return answer(if output.json {
@@ -45,7 +45,7 @@ async fn servers(output: &Output) -> Result<(), Failure> {
             json!({ "server": server.address(), "security": server.security, "user": user })
         });
         let servers: Vec<Value> = servers.collect();
-        let MailSettings { sender, sender_name, administrators, language, .. } = &*mail;
+        let EmailSettings { sender, sender_name, administrators, language, .. } = &*mail;
         let shown = json!({ "servers": servers, "sender": sender, "sender_name": sender_name,
             "administrators": administrators, "language": language });
         return answer(&shown.to_string());
@@ -53,9 +53,9 @@ async fn servers(output: &Output) -> Result<(), Failure> {
     let mut out = format!("from {} <{}>", mail.sender_name, mail.sender);
     for server in &mail.servers {
         let security = match server.security {
-            MailSecurity::Starttls => "STARTTLS, required",
-            MailSecurity::Tls => "TLS",
-            MailSecurity::None => "NOT ENCRYPTED: anyone on the network path can read and change emails",
+            SmtpSecurity::Starttls => "STARTTLS, required",
+            SmtpSecurity::Tls => "TLS",
+            SmtpSecurity::None => "NOT ENCRYPTED: anyone on the network path can read and change emails",
         };
         let user = server.login.as_ref().map_or(String::new(), |login| format!(", as {}", login.user));
         out.push_str(&format!("\n{:<32} {security}{user}", server.address()));
@@ -64,15 +64,15 @@ async fn servers(output: &Output) -> Result<(), Failure> {
 }
 
 /// Splits a server into host and port. An IPv6 address with a port has brackets.
-fn host_and_port(text: &str) -> Result<(String, u16), Failure> {
-    let bad = || Failure::usage(format!("{text}: use HOST or HOST:PORT"));
+fn host_and_port(text: &str) -> Result<(String, u16), CliError> {
+    let bad = || CliError::usage(format!("{text}: use HOST or HOST:PORT"));
     let inner = text.strip_prefix('[').and_then(|rest| rest.split_once(']'));
     let (host, port) = match inner {
         Some((host, rest)) => (host, rest.strip_prefix(':')),
         None if text.matches(':').count() > 1 => (text, None),
         None => text.split_once(':').map_or((text, None), |(host, port)| (host, Some(port))),
     };
-    let port = port.map_or(Ok(MailServer::usual_port()), |port| port.parse().map_err(|_| bad()))?;
+    let port = port.map_or(Ok(SmtpServer::usual_port()), |port| port.parse().map_err(|_| bad()))?;
     Ok((host.to_owned(), port))
 }
 
@@ -82,7 +82,7 @@ fn oauth(args: &SetMailArgs) -> Option<OauthClient> {
     Some(OauthClient { token_url, client, scope: args.oauth_scope.clone() })
 }
 
-async fn set(args: &SetMailArgs) -> Result<(), Failure> {
+async fn set(args: &SetMailArgs) -> Result<(), CliError> {
     let authorities = match &args.authorities {
         Some(path) => input_file::authorities(path)?,
         None => String::new(),
@@ -102,7 +102,7 @@ async fn set(args: &SetMailArgs) -> Result<(), Failure> {
     let mut servers = Vec::with_capacity(args.servers.len());
     for server in &args.servers {
         let (host, port) = host_and_port(server)?;
-        let security = MailSecurity::from(args.security);
+        let security = SmtpSecurity::from(args.security);
         servers.push(json!({ "host": host, "port": port, "security": security, "authorities": authorities,
             "login": login }));
     }
@@ -123,7 +123,7 @@ async fn set(args: &SetMailArgs) -> Result<(), Failure> {
     answer(&format!("the mail servers are set; the configuration is at revision {revision} now"))
 }
 
-async fn test(args: &TestMailArgs) -> Result<(), Failure> {
+async fn test(args: &TestMailArgs) -> Result<(), CliError> {
     let queued: Value = client(&args.output)?.post("/api/v1/mail/test", &json!({ "to": args.to })).await?;
     if args.output.json {
         return answer(&queued.to_string());
@@ -133,57 +133,59 @@ async fn test(args: &TestMailArgs) -> Result<(), Failure> {
 }
 
 #[derive(Deserialize)]
-struct Outbox {
+struct OutboxListing {
     count: OutboxCount,
-    mails: Vec<Entry>,
+    mails: Vec<ListedEmail>,
 }
 
 #[derive(Deserialize)]
-struct Entry {
+struct ListedEmail {
     id: String,
     queued_at: Timestamp,
     attempts: u32,
     #[serde(flatten)]
-    status: MailStatus,
+    status: ListedEmailStatus,
 }
 
 #[derive(Deserialize)]
 #[serde(tag = "state", rename_all = "kebab-case")]
-enum MailStatus {
+enum ListedEmailStatus {
     Waiting {
         next_attempt: Option<Timestamp>,
-        trouble: Option<MailTrouble>,
+        trouble: Option<EmailDeliveryError>,
         #[serde(default)]
         set_aside: bool,
     },
     Closed {
-        result: MailResult,
+        result: EmailResult,
     },
 }
 
-const SET_ASIDE: &str = "set aside: the sending node stopped twice before it could record the outcome; passquorum \
+const QUARANTINED_HINT: &str = "set aside: the sending node stopped twice before it could record the outcome; passquorum \
                          mail retry ID sends the email again";
 
-async fn queue(output: &Output) -> Result<(), Failure> {
+async fn queue(output: &OutputArgs) -> Result<(), CliError> {
     let shown: Value = client(output)?.get("/api/v1/mail/queue").await?;
     if output.json {
         return answer(&shown.to_string());
     }
-    let outbox: Outbox = serde_json::from_value(shown)?;
+    let outbox: OutboxListing = serde_json::from_value(shown)?;
     let OutboxCount { waiting, bytes, closed } = outbox.count;
     let mut out = format!("{waiting} waiting ({bytes} bytes), {closed} recently finished");
     for mail in &outbox.mails {
         let status = match &mail.status {
-            MailStatus::Waiting { set_aside: true, .. } => SET_ASIDE.to_owned(),
-            MailStatus::Waiting { next_attempt, trouble, .. } => {
+            ListedEmailStatus::Waiting { set_aside: true, .. } => QUARANTINED_HINT.to_owned(),
+            ListedEmailStatus::Waiting { next_attempt, trouble, .. } => {
                 let why = trouble.map_or(String::new(), |trouble| format!(": {trouble}"));
                 let next =
                     next_attempt.map_or(String::new(), |at| format!("; next attempt {}", utc::format(at)));
                 format!("waiting{why}{next}")
             }
-            MailStatus::Closed { result: MailResult::Sent } => "sent".to_owned(),
-            MailStatus::Closed { result: MailResult::Refused { code } } => format!("refused with {code}"),
-            MailStatus::Closed { result: MailResult::Expired } => "not sent in time".to_owned(),
+            ListedEmailStatus::Closed { result: EmailResult::Sent } => "sent".to_owned(),
+            ListedEmailStatus::Closed { result: EmailResult::Refused { code } } => {
+                format!("refused with {code}")
+            }
+            ListedEmailStatus::Closed { result: EmailResult::Expired } => "not sent in time".to_owned(),
         };
         let queued = utc::format(mail.queued_at);
         let attempts = mail.attempts;
@@ -192,7 +194,7 @@ async fn queue(output: &Output) -> Result<(), Failure> {
     answer(&out)
 }
 
-async fn retry(args: &RetryMailArgs) -> Result<(), Failure> {
+async fn retry(args: &RetryMailArgs) -> Result<(), CliError> {
     let path = format!("/api/v1/mail/queue/{}/retry", args.id);
     client(&args.output)?.send(Method::POST, &path, &[], Vec::new()).await?;
     if args.output.json {

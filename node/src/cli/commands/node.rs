@@ -1,20 +1,20 @@
 //! `node`: lists and changes the nodes of the realm.
 
-use super::{Failure, answer, data_dir, day};
-use crate::cli::args::{MoveArgs, NodeCommand, OneNode, Output, RemoveArgs, SetUrlArgs};
-use crate::cli::client::Client;
+use super::{CliError, answer, data_dir, day};
+use crate::cli::args::{MoveArgs, NodeArgs, NodeCommand, OutputArgs, RemoveArgs, SetUrlArgs};
+use crate::cli::client::LocalClient;
 use http::Method;
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 #[derive(Deserialize)]
-struct Listed {
+struct NodeListEntry {
     id: NodeId,
     name: String,
-    role: Role,
+    role: NodeRole,
     cluster_address: String,
     site_url: String,
     #[serde(default)]
@@ -22,7 +22,7 @@ struct Listed {
     removed_at: Option<u64>,
 }
 
-pub(super) async fn run(command: NodeCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: NodeCommand) -> Result<(), CliError> {
     match command {
         NodeCommand::List(output) => list(&output).await,
         NodeCommand::Promote(args) => {
@@ -56,30 +56,30 @@ pub(super) async fn run(command: NodeCommand) -> Result<(), Failure> {
     }
 }
 
-fn client(output: &Output) -> Result<Client, Failure> {
-    Ok(Client::of(data_dir(&output.local.dir)?))
+fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
+    Ok(LocalClient::of(data_dir(&output.local.dir)?))
 }
 
 #[derive(Deserialize)]
-struct Renewed {
+struct RenewalResult {
     ends_at: Timestamp,
 }
 
-async fn renew(output: &Output) -> Result<(), Failure> {
+async fn renew(output: &OutputArgs) -> Result<(), CliError> {
     let renewed: Value = client(output)?.post("/api/v1/certificate/renew", &json!({})).await?;
     if output.json {
         return answer(&renewed.to_string());
     }
-    let Renewed { ends_at } = serde_json::from_value(renewed)?;
+    let RenewalResult { ends_at } = serde_json::from_value(renewed)?;
     answer(&format!("the node has a new certificate, which expires on {}", day(ends_at)))
 }
 
-async fn list(output: &Output) -> Result<(), Failure> {
+async fn list(output: &OutputArgs) -> Result<(), CliError> {
     let nodes: Value = client(output)?.get("/api/v1/nodes").await?;
     if output.json {
         return answer(&nodes.to_string());
     }
-    let nodes: Vec<Listed> = serde_json::from_value(nodes)?;
+    let nodes: Vec<NodeListEntry> = serde_json::from_value(nodes)?;
     answer(&format!("{:>4}  {:<20} {:<13} {:<22} {}", "node", "name", "role", "peers", "site"))?;
     nodes.iter().try_for_each(|node| {
         let standing = match (node.removed_at, node.leaving_since) {
@@ -87,7 +87,7 @@ async fn list(output: &Output) -> Result<(), Failure> {
             (None, Some(_)) => "  (leaving)",
             (None, None) => "",
         };
-        let Listed { id, name, role, cluster_address, site_url, .. } = node;
+        let NodeListEntry { id, name, role, cluster_address, site_url, .. } = node;
         let id = id.0;
         let role = role.as_str();
         answer(&format!("{id:>4}  {name:<20} {role:<13} {cluster_address:<22} {site_url}{standing}"))
@@ -95,12 +95,12 @@ async fn list(output: &Output) -> Result<(), Failure> {
 }
 
 async fn change(
-    args: &OneNode,
+    args: &NodeArgs,
     method: Method,
     path: &str,
     body: Vec<u8>,
     done: &str,
-) -> Result<(), Failure> {
+) -> Result<(), CliError> {
     client(&args.output)?.send(method, path, &[], body).await?;
     if args.output.json {
         return answer(&json!({ "node": args.node, "done": done }).to_string());

@@ -1,40 +1,40 @@
 //! `computers` and `offline`: the computers that are enrolled for offline reset, and the realm's keys for it.
 
-use super::{Failure, data_dir, day, print};
-use crate::cli::args::{ComputerArgs, ComputersCommand, OfflineCommand, Output, RetireOfflineKeyArgs};
-use crate::cli::client::Client;
+use super::{CliError, data_dir, day, print};
+use crate::cli::args::{ComputerArgs, ComputersCommand, OfflineCommand, OutputArgs, RetireOfflineKeyArgs};
+use crate::cli::client::LocalClient;
 use http::Method;
 use passquorum_domain::types::utc;
-use passquorum_sites_engine::offline::fleet::{ListedComputer, OfflineStatus, Readiness};
+use passquorum_sites_engine::offline::management::{ComputerReadiness, ListedComputer, OfflineStatus};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-const COMPUTERS: &str = "/api/v1/computers";
-const OFFLINE: &str = "/api/v1/offline";
+const COMPUTERS_PATH: &str = "/api/v1/computers";
+const OFFLINE_PATH: &str = "/api/v1/offline";
 
 #[derive(Deserialize)]
-struct Computers {
+struct ComputerListing {
     computers: Vec<ListedComputer>,
 }
 
 #[derive(Deserialize)]
-struct Made {
+struct RotatedOfflineKey {
     fingerprint: String,
 }
 
-fn client(output: &Output) -> Result<Client, Failure> {
-    Ok(Client::of(data_dir(&output.local.dir)?))
+fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
+    Ok(LocalClient::of(data_dir(&output.local.dir)?))
 }
 
-pub(super) async fn computers(command: ComputersCommand) -> Result<(), Failure> {
+pub(super) async fn computers(command: ComputersCommand) -> Result<(), CliError> {
     match command {
-        ComputersCommand::List(output) => print(&output, client(&output)?.get(COMPUTERS).await?, table),
+        ComputersCommand::List(output) => print(&output, client(&output)?.get(COMPUTERS_PATH).await?, table),
         ComputersCommand::Revoke(args) => set_revoked(&args, true).await,
         ComputersCommand::Reinstate(args) => set_revoked(&args, false).await,
     }
 }
 
-fn table(Computers { computers }: Computers) -> Result<Vec<String>, Failure> {
+fn table(ComputerListing { computers }: ComputerListing) -> Result<Vec<String>, CliError> {
     if computers.is_empty() {
         return Ok(vec!["No computer is enrolled; see docs/offline-reset.md.".to_owned()]);
     }
@@ -43,12 +43,12 @@ fn table(Computers { computers }: Computers) -> Result<Vec<String>, Failure> {
     };
     let rows = computers.iter().map(|one| {
         let readiness = match one.readiness {
-            Readiness::Ready => "ready",
-            Readiness::OlderKey => "ready, with an older key of the realm",
-            Readiness::UnknownKey => "no: the realm does not have this key",
-            Readiness::NotInGroups => "no: in none of the groups of computers",
-            Readiness::Disabled => "no: its account is disabled",
-            Readiness::Revoked => "no: revoked",
+            ComputerReadiness::Ready => "ready",
+            ComputerReadiness::OlderKey => "ready, with an older key of the realm",
+            ComputerReadiness::UnknownKey => "no: the realm does not have this key",
+            ComputerReadiness::NotInGroups => "no: in none of the groups of computers",
+            ComputerReadiness::Disabled => "no: its account is disabled",
+            ComputerReadiness::Revoked => "no: revoked",
         };
         row([one.name.as_str(), &one.client, &day(one.seen), &day(one.key_made), &one.realm_key, readiness])
     });
@@ -56,20 +56,20 @@ fn table(Computers { computers }: Computers) -> Result<Vec<String>, Failure> {
     Ok(std::iter::once(head).chain(rows).collect())
 }
 
-async fn set_revoked(ComputerArgs { output, name }: &ComputerArgs, revoked: bool) -> Result<(), Failure> {
+async fn set_revoked(ComputerArgs { output, name }: &ComputerArgs, revoked: bool) -> Result<(), CliError> {
     let change = json!({ "name": name, "revoked": revoked });
-    let path = format!("{COMPUTERS}/revocation");
+    let path = format!("{COMPUTERS_PATH}/revocation");
     client(output)?.send(Method::POST, &path, &[], change.to_string().into_bytes()).await?;
     let effect = if revoked { "is revoked: the realm gives no response for it" } else { "is not revoked" };
     print(output, change, |_: Value| Ok(vec![format!("{name} {effect}.")]))
 }
 
-pub(super) async fn run(command: OfflineCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: OfflineCommand) -> Result<(), CliError> {
     match command {
-        OfflineCommand::Status(output) => print(&output, client(&output)?.get(OFFLINE).await?, status),
+        OfflineCommand::Status(output) => print(&output, client(&output)?.get(OFFLINE_PATH).await?, status),
         OfflineCommand::Rotate(output) => {
-            let made = client(&output)?.post(&format!("{OFFLINE}/keys"), &json!({})).await?;
-            print(&output, made, |Made { fingerprint }| {
+            let made = client(&output)?.post(&format!("{OFFLINE_PATH}/keys"), &json!({})).await?;
+            print(&output, made, |RotatedOfflineKey { fingerprint }| {
                 Ok(vec![format!(
                     "The new key is {fingerprint}. passquorum computers list shows which computers have taken it."
                 )])
@@ -81,7 +81,7 @@ pub(super) async fn run(command: OfflineCommand) -> Result<(), Failure> {
 
 fn status(
     OfflineStatus { is_on, keys, closed_until, answered }: OfflineStatus,
-) -> Result<Vec<String>, Failure> {
+) -> Result<Vec<String>, CliError> {
     let mut lines = vec![if is_on {
         format!("Offline reset is on. Challenges answered with these keys: {answered}.")
     } else {
@@ -98,25 +98,27 @@ fn status(
     Ok(lines)
 }
 
-async fn retire(args: &RetireOfflineKeyArgs) -> Result<(), Failure> {
+async fn retire(args: &RetireOfflineKeyArgs) -> Result<(), CliError> {
     let client = client(&args.output)?;
     let fingerprint = args.fingerprint.trim().to_ascii_lowercase();
     if fingerprint.is_empty() || !fingerprint.bytes().all(|digit| digit.is_ascii_hexdigit()) {
-        return Err(Failure::usage("name the key by its fingerprint, as passquorum offline status shows it"));
+        return Err(CliError::usage(
+            "name the key by its fingerprint, as passquorum offline status shows it",
+        ));
     }
     if !args.lose_computers {
-        let Computers { computers } = client.get(COMPUTERS).await?;
+        let ComputerListing { computers } = client.get(COMPUTERS_PATH).await?;
         let using = computers
             .iter()
-            .filter(|one| one.realm_key == fingerprint && one.readiness == Readiness::OlderKey);
+            .filter(|one| one.realm_key == fingerprint && one.readiness == ComputerReadiness::OlderKey);
         if let count @ 1.. = using.count() {
-            return Err(Failure::failed(format!(
+            return Err(CliError::failed(format!(
                 "nothing was changed; computers that still use this key: {count}. passquorum computers list names them. \
                  Wait until they have reached the domain, or add --lose-computers"
             )));
         }
     }
-    client.send(Method::DELETE, &format!("{OFFLINE}/keys/{fingerprint}"), &[], Vec::new()).await?;
+    client.send(Method::DELETE, &format!("{OFFLINE_PATH}/keys/{fingerprint}"), &[], Vec::new()).await?;
     let done = json!({ "fingerprint": fingerprint, "done": "retired" });
     print(&args.output, done, |_: Value| Ok(vec![format!("The key {fingerprint} was deleted.")]))
 }

@@ -1,26 +1,28 @@
 //! Sealed files on the command line: chooses who can open a new one, and opens an existing one.
 
-use super::{Failure, log, secret_input};
+use super::{CliError, log, secret_input};
 use crate::cli::args::{OpenArgs, SealArgs};
 use crate::host::env::SystemEntropy;
 use crate::keys::keyring::WrapKey;
-use crate::keys::sealed_file::{Recipient, SealedFile, SealedFileError, Secret, generate_passphrase};
+use crate::keys::sealed_file::{
+    Recipient, RecipientSecret, SealedFile, SealedFileError, generate_passphrase,
+};
 use secrecy::ExposeSecret as _;
 use std::fs::File;
 use std::io::BufReader;
 use std::path::Path;
 use zeroize::Zeroizing;
 
-pub(super) struct Sealing {
+pub(super) struct SealTarget {
     pub(super) recipient: Recipient,
     /// The key that opens the file, if this command knows it.
     pub(super) key: Option<WrapKey>,
 }
 
 /// Chooses the recipient of a new file. A generated passphrase is printed once, on standard error.
-pub(super) fn seal(args: &SealArgs) -> Result<Sealing, Failure> {
+pub(super) fn seal(args: &SealArgs) -> Result<SealTarget, CliError> {
     if let Some(recipient) = &args.recipient {
-        return Ok(Sealing { recipient: recipient.clone(), key: None });
+        return Ok(SealTarget { recipient: recipient.clone(), key: None });
     }
     let passphrase = match &args.passphrase_file {
         Some(file) => secret_input::choose(file)?,
@@ -32,13 +34,13 @@ pub(super) fn seal(args: &SealArgs) -> Result<Sealing, Failure> {
         }
     };
     let made = Recipient::of_passphrase(&passphrase, &SystemEntropy);
-    let (recipient, key) = made.map_err(|weak| Failure::usage(weak.to_string()))?;
-    Ok(Sealing { recipient, key: Some(key) })
+    let (recipient, key) = made.map_err(|weak| CliError::usage(weak.to_string()))?;
+    Ok(SealTarget { recipient, key: Some(key) })
 }
 
 /// Opens a file and returns it with its key.
-pub(super) fn open(path: &Path, args: &OpenArgs) -> Result<(SealedFile<BufReader<File>>, WrapKey), Failure> {
-    let file = File::open(path).map_err(|error| Failure::usage(format!("{}: {error}", path.display())))?;
+pub(super) fn open(path: &Path, args: &OpenArgs) -> Result<(SealedFile<BufReader<File>>, WrapKey), CliError> {
+    let file = File::open(path).map_err(|error| CliError::usage(format!("{}: {error}", path.display())))?;
     let file = SealedFile::read(BufReader::new(file)).map_err(|error| named(path, &error))?;
     let mut opened = Err(SealedFileError::WrongPassphrase);
     for secret in secrets(&file, args)? {
@@ -52,27 +54,30 @@ pub(super) fn open(path: &Path, args: &OpenArgs) -> Result<(SealedFile<BufReader
 }
 
 /// Adds the file's name to the error.
-pub(super) fn named(path: &Path, error: &SealedFileError) -> Failure {
-    Failure { exit: super::Exit::Failed, message: format!("{}: {error}", path.display()) }
+pub(super) fn named(path: &Path, error: &SealedFileError) -> CliError {
+    CliError { exit: super::CliExitCode::Failed, message: format!("{}: {error}", path.display()) }
 }
 
 /// The secrets that may open the file, the most likely first.
-fn secrets(file: &SealedFile<BufReader<File>>, args: &OpenArgs) -> Result<Vec<Secret>, Failure> {
+fn secrets(file: &SealedFile<BufReader<File>>, args: &OpenArgs) -> Result<Vec<RecipientSecret>, CliError> {
     if let Some(path) = &args.key {
         let content = crate::host::secret_file::read(path)?;
         let text = passquorum_text::decode(&content).map(|decoded| Zeroizing::new(decoded.text));
-        let key = text.ok().and_then(|text| Secret::of_key_text(&text));
+        let key = text.ok().and_then(|text| RecipientSecret::of_key_text(&text));
         return key.map(|key| vec![key]).ok_or_else(|| {
-            Failure::usage(format!("{} is not a key file of `passquorum backup keygen`", path.display()))
+            CliError::usage(format!("{} is not a key file of `passquorum backup keygen`", path.display()))
         });
     }
     if args.passphrase_file.is_none() && !file.header().recipient.is_passphrase() {
         let recipient = &file.header().recipient;
-        return Err(Failure::usage(format!(
+        return Err(CliError::usage(format!(
             "it is encrypted for {recipient}; name that key file with --key"
         )));
     }
-    const QUESTION: &str = "The passphrase of the file, then Enter (it is not shown):";
+    const PASSPHRASE_PROMPT: &str = "The passphrase of the file, then Enter (it is not shown):";
     let file = args.passphrase_file.as_deref().unwrap_or(Path::new("-"));
-    Ok(secret_input::readings(file, QUESTION)?.into_iter().map(Secret::Passphrase).collect())
+    Ok(secret_input::readings(file, PASSPHRASE_PROMPT)?
+        .into_iter()
+        .map(RecipientSecret::Passphrase)
+        .collect())
 }

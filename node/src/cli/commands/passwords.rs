@@ -1,35 +1,35 @@
 //! `passwords`: explains the password rules, and shows and sets up their enforcement on domain controllers.
 
-use super::{Failure, answer, connection_of, data_dir, plain, print};
-use crate::cli::args::{AgentSettingsArgs, ExplainArgs, Output, PasswordsCommand, WhatIfArgs};
-use crate::cli::client::Client;
-use crate::keys::authority::public_key_of_pem;
+use super::{CliError, answer, connection_of, data_dir, plain, print};
+use crate::cli::args::{AgentSettingsArgs, ExplainArgs, OutputArgs, PasswordsCommand, WhatIfArgs};
+use crate::cli::client::LocalClient;
+use crate::keys::ca::public_key_of_pem;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::projections::controllers::DomainControllers;
 use passquorum_domain::types::ids::RealmId;
-use passquorum_sites_engine::passwords::explained::RulesExplanation;
-use passquorum_sites_engine::passwords::what_if::Effect;
+use passquorum_sites_engine::passwords::explanation::RulesExplanation;
+use passquorum_sites_engine::passwords::what_if::PolicyChangeEffect;
 use serde::Deserialize;
 use serde_json::json;
 
-const CONTROLLERS: &str = "/api/v1/passwords/controllers";
+const CONTROLLERS_PATH: &str = "/api/v1/passwords/controllers";
 
 #[derive(Deserialize)]
-struct Controllers {
+struct ControllerListing {
     realm: RealmId,
     authority: String,
     domains: Vec<DomainControllers>,
 }
 
 #[derive(Deserialize)]
-struct Effects {
-    effects: Vec<Effect>,
+struct WhatIfResult {
+    effects: Vec<PolicyChangeEffect>,
 }
 
-pub(super) async fn run(command: PasswordsCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: PasswordsCommand) -> Result<(), CliError> {
     match command {
         PasswordsCommand::Explain(args) => explain(&args).await,
         PasswordsCommand::WhatIf(args) => what_if(&args).await,
@@ -38,12 +38,12 @@ pub(super) async fn run(command: PasswordsCommand) -> Result<(), Failure> {
     }
 }
 
-async fn explain(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&output.local.dir)?);
+async fn explain(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
     print(output, client.post("/api/v1/passwords/explain", &json!({ "name": user })).await?, |explained| {
         match explained {
-            RulesExplanation::Nobody => Err(Failure::not_now("no user of a domain has this name")),
-            RulesExplanation::Several => Err(Failure::not_now(
+            RulesExplanation::NotFound => Err(CliError::not_now("no user of a domain has this name")),
+            RulesExplanation::Several => Err(CliError::not_now(
                 "more than one user has this name; use DOMAIN\\name or the user principal name",
             )),
             RulesExplanation::One { dn, rules, shadow, remarks } => {
@@ -61,23 +61,23 @@ async fn explain(ExplainArgs { output, user }: &ExplainArgs) -> Result<(), Failu
     })
 }
 
-async fn what_if(WhatIfArgs { output, tree, group }: &WhatIfArgs) -> Result<(), Failure> {
+async fn what_if(WhatIfArgs { output, tree, group }: &WhatIfArgs) -> Result<(), CliError> {
     let group =
-        DistinguishedName::parse(group).map_err(|error| Failure::usage(format!("--group: {error}")))?;
-    let client = Client::of(data_dir(&output.local.dir)?);
+        DistinguishedName::parse(group).map_err(|error| CliError::usage(format!("--group: {error}")))?;
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
     let present: RealmConfig = client.get("/api/v1/config").await?;
     let config = super::input_file::tree(tree)?.parse(&present)?.config;
     let answered =
         client.post("/api/v1/passwords/what-if", &json!({ "group": group, "config": config })).await?;
-    print(output, answered, |Effects { effects }| {
+    print(output, answered, |WhatIfResult { effects }| {
         let none = effects.is_empty().then(|| format!("{group} has no members."));
         Ok(effects.iter().map(ToString::to_string).chain(none).collect())
     })
 }
 
-async fn controllers(output: &Output) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&output.local.dir)?);
-    print(output, client.get(CONTROLLERS).await?, |Controllers { domains, .. }| {
+async fn controllers(output: &OutputArgs) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
+    print(output, client.get(CONTROLLERS_PATH).await?, |ControllerListing { domains, .. }| {
         let mut lines = Vec::new();
         for domain in &domains {
             let version = domain.status.version.as_ref().map_or("none yet".to_owned(), ToString::to_string);
@@ -96,18 +96,18 @@ async fn controllers(output: &Output) -> Result<(), Failure> {
     })
 }
 
-async fn agent_settings(AgentSettingsArgs { local, alias }: &AgentSettingsArgs) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&local.dir)?);
+async fn agent_settings(AgentSettingsArgs { local, alias }: &AgentSettingsArgs) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let connection = connection_of(&config, alias)?.id;
     let mut domains = config.general.passwords.controllers.iter();
     let domain = domains.find(|domain| config.is_one_domain(domain.connection, connection)).ok_or_else(|| {
-        Failure::usage(format!(
+        CliError::usage(format!(
             "the controllers of {} do not get the rules yet; name their container under Passwords on the Admin site, or in passwords.toml",
             plain(alias)
         ))
     })?;
-    let Controllers { realm, authority, .. } = client.get(CONTROLLERS).await?;
+    let ControllerListing { realm, authority, .. } = client.get(CONTROLLERS_PATH).await?;
     let [realm, key, container] =
         [realm.to_string(), STANDARD.encode(public_key_of_pem(&authority)?), domain.container.to_string()]
             .map(toml::Value::String);

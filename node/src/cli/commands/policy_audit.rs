@@ -1,22 +1,22 @@
 //! `policy audit`: shows the ways into the accounts of each policy.
 
-use super::{Exit, Failure, answer, data_dir, plain};
+use super::{CliError, CliExitCode, answer, data_dir, plain};
 use crate::cli::args::PolicyAuditArgs;
-use crate::cli::client::Client;
+use crate::cli::client::LocalClient;
 use crate::host::env::SystemClock;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{Clock as _, ClusterStatus};
-use passquorum_sites_engine::configuration::ways_in::{Asset, PolicyAudit, WayAnalysis};
+use passquorum_sites_engine::configuration::attack_paths::{AttackAsset, AttackPathAnalysis, PolicyAudit};
 use serde_json::json;
 
 const STAFF_ADVICE: &str = ". For staff without a factor, other methods do not help, since the password alone registers one. Under [staff] in \
     factors.toml, list all their roles in second_factor_roles, choose second_factors, and set first_factor_needs_passcode = true";
 
-pub(super) async fn run(PolicyAuditArgs { output, check }: &PolicyAuditArgs) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&output.local.dir)?);
+pub(super) async fn run(PolicyAuditArgs { output, check }: &PolicyAuditArgs) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let ClusterStatus { level, .. } = client.get("/api/v1/status").await?;
-    let mut analysis = WayAnalysis::new(&config, level, SystemClock.now());
+    let mut analysis = AttackPathAnalysis::new(&config, level, SystemClock.now());
     let audits: Vec<_> = config.policies.iter().map(|policy| analysis.audit(policy)).collect();
     if output.json {
         answer(&json!({ "policies": audits }).to_string())?;
@@ -32,25 +32,29 @@ pub(super) async fn run(PolicyAuditArgs { output, check }: &PolicyAuditArgs) -> 
 }
 
 /// Unknown settings are notices, which change no exit code.
-fn check_audits(audits: &[PolicyAudit]) -> Result<(), Failure> {
+fn check_audits(audits: &[PolicyAudit]) -> Result<(), CliError> {
     let fails = |exit, is_it: fn(&PolicyAudit) -> bool, why: &str| {
         let names: Vec<_> =
             audits.iter().filter(|audit| is_it(audit)).map(|audit| plain(&audit.name)).collect();
         if names.is_empty() {
             Ok(())
         } else {
-            Err(Failure { exit, message: format!("{why}: {}", names.join(", ")) })
+            Err(CliError { exit, message: format!("{why}: {}", names.join(", ")) })
         }
     };
-    fails(Exit::Warns, PolicyAudit::has_weak_way, "these policies have a weak way in; change their methods")
-        .map_err(|mut failure| {
-            if audits.iter().any(exposes_staff_without_factor) {
-                failure.message.push_str(STAFF_ADVICE);
-            }
-            failure
-        })?;
     fails(
-        Exit::NotKnown,
+        CliExitCode::Warning,
+        PolicyAudit::has_weak_way,
+        "these policies have a weak way in; change their methods",
+    )
+    .map_err(|mut failure| {
+        if audits.iter().any(exposes_staff_without_factor) {
+            failure.message.push_str(STAFF_ADVICE);
+        }
+        failure
+    })?;
+    fails(
+        CliExitCode::Unknown,
         |audit| !audit.unknown.is_empty(),
         "these policies have scripts or commands; review them by hand",
     )
@@ -58,25 +62,27 @@ fn check_audits(audits: &[PolicyAudit]) -> Result<(), Failure> {
 
 fn exposes_staff_without_factor(audit: &PolicyAudit) -> bool {
     let staff = audit.accounts.iter().filter(|entry| entry.account.staff && !entry.account.has_factor);
-    staff.flat_map(|entry| &entry.ways).any(|way| way.needs.iter().eq([&Asset::Password]))
+    staff.flat_map(|entry| &entry.ways).any(|way| way.needs.iter().eq([&AttackAsset::Password]))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use passquorum_domain::types::ids::PolicyId;
-    use passquorum_sites_engine::configuration::ways_in::{AccountKind, AccountWays, WayIn};
+    use passquorum_sites_engine::configuration::attack_paths::{AccountAttackPaths, AccountKind, AttackPath};
 
     #[test]
     fn advice_names_the_settings_for_the_first_factor_of_staff() {
-        for (staff, asset, is_named) in
-            [(true, Asset::Password, true), (true, Asset::Answers, false), (false, Asset::Password, false)]
-        {
-            let way = WayIn { needs: [asset].into(), steps: Vec::new(), weak: true, through: None };
+        for (staff, asset, is_named) in [
+            (true, AttackAsset::Password, true),
+            (true, AttackAsset::Answers, false),
+            (false, AttackAsset::Password, false),
+        ] {
+            let way = AttackPath { needs: [asset].into(), steps: Vec::new(), weak: true, through: None };
             let audit = PolicyAudit {
                 id: PolicyId(uuid::Uuid::nil()),
                 name: "Everyone".into(),
-                accounts: vec![AccountWays {
+                accounts: vec![AccountAttackPaths {
                     account: AccountKind { staff, has_factor: false },
                     ways: vec![way],
                 }],
@@ -84,7 +90,7 @@ mod tests {
                 unknown_settings: Vec::new(),
             };
             let failure = check_audits(&[audit]).unwrap_err();
-            assert_eq!(failure.exit, Exit::Warns);
+            assert_eq!(failure.exit, CliExitCode::Warning);
             for setting in ["first_factor_needs_passcode", "second_factor_roles", "second_factors"] {
                 assert_eq!(failure.message.contains(setting), is_named, "{}", failure.message);
             }
@@ -101,6 +107,6 @@ mod tests {
             unknown_settings: vec!["who is staff".into()],
         };
         assert!(check_audits(&[audit(Vec::new())]).is_ok());
-        assert_eq!(check_audits(&[audit(vec!["Register".into()])]).unwrap_err().exit, Exit::NotKnown);
+        assert_eq!(check_audits(&[audit(vec!["Register".into()])]).unwrap_err().exit, CliExitCode::Unknown);
     }
 }

@@ -2,23 +2,24 @@
 
 mod answers_file;
 mod code_page;
+mod delimited;
 #[cfg(any(test, fuzzing))]
 pub(crate) mod fuzzing;
 pub(super) mod methods;
 pub(super) mod progress;
-mod separated;
 mod workbook;
 
-use super::{Failure, answer, confirm, data_dir, log};
+use super::{CliError, answer, confirm, data_dir, log};
 use crate::cli::args::{
-    ImportProfilesArgs, MigrateArgs, Output, ProfilesCommand, UnregisterArgs, UsersArgs, WhoArgs,
+    ImportProfilesArgs, MigrateArgs, OutputArgs, ProfilesCommand, UnregisterArgs, UserSelectionArgs,
+    UsersArgs,
 };
-use crate::cli::client::Client;
-use progress::{Bar, TaskProgress};
+use crate::cli::client::LocalClient;
+use progress::{ProgressBar, TaskProgress};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-pub(super) async fn run(command: ProfilesCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: ProfilesCommand) -> Result<(), CliError> {
     match command {
         ProfilesCommand::Migrate(args) => migrate(&args).await,
         ProfilesCommand::Unregister(args) => unregister(&args).await,
@@ -26,19 +27,19 @@ pub(super) async fn run(command: ProfilesCommand) -> Result<(), Failure> {
     }
 }
 
-async fn migrate(args: &MigrateArgs) -> Result<(), Failure> {
+async fn migrate(args: &MigrateArgs) -> Result<(), CliError> {
     let body = json!({
         "domain": args.alias,
         "accept_rewritten": args.accept_rewritten,
         "dry_run": args.dry_run,
     });
-    let mut bar = Bar::new(None);
+    let mut bar = ProgressBar::new(None);
     one(&args.output, "/api/v1/profiles/migrate", &body, &mut bar).await?;
     conclude(&args.output, bar.total(), if args.dry_run { "would be migrated" } else { "migrated" })
 }
 
-async fn unregister(args: &UnregisterArgs) -> Result<(), Failure> {
-    let WhoArgs { users, group, below } = &args.who;
+async fn unregister(args: &UnregisterArgs) -> Result<(), CliError> {
+    let UserSelectionArgs { users, group, below } = &args.who;
     let who = match (group, below) {
         (Some(group), _) => json!({ "group": group }),
         (_, Some(below)) => json!({ "below": below }),
@@ -62,16 +63,16 @@ async fn unregister(args: &UnregisterArgs) -> Result<(), Failure> {
         "unreadable": args.unreadable,
         "dry_run": args.dry_run,
     });
-    let mut bar = Bar::new(None);
+    let mut bar = ProgressBar::new(None);
     one(&args.output, "/api/v1/profiles/unregister", &body, &mut bar).await?;
     conclude(&args.output, bar.total(), if args.dry_run { "would be removed" } else { "removed" })
 }
 
-async fn import(args: &ImportProfilesArgs) -> Result<(), Failure> {
+async fn import(args: &ImportProfilesArgs) -> Result<(), CliError> {
     let answers = answers_file::read(&args.file, args.encoding.as_deref())?;
     answers.warnings.iter().for_each(|warning| log(&format!("warning: {warning}")));
     answers.faults.iter().for_each(|fault| log(fault));
-    let mut bar = Bar::new(Some(answers.people() as u64));
+    let mut bar = ProgressBar::new(Some(answers.people() as u64));
     bar.leave_out(answers.left_out as u64);
     for people in answers.batches {
         let body = json!({ "people": people, "replace": args.replace, "dry_run": args.dry_run });
@@ -81,10 +82,10 @@ async fn import(args: &ImportProfilesArgs) -> Result<(), Failure> {
 }
 
 /// Starts one task on the node and follows it to its end.
-async fn one(output: &Output, path: &str, body: &Value, bar: &mut Bar) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&output.local.dir)?);
+async fn one(output: &OutputArgs, path: &str, body: &Value, bar: &mut ProgressBar) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
     let mut download = client.stream(path, body).await?;
-    let mut lines = progress::Lines::default();
+    let mut lines = progress::LineBuffer::default();
     while let Some(piece) = download.piece().await? {
         for progress in lines.take::<TaskProgress>(&piece)? {
             for problem in &progress.problems {
@@ -104,12 +105,12 @@ async fn one(output: &Output, path: &str, body: &Value, bar: &mut Bar) -> Result
 
 /// The count so far.
 #[derive(Deserialize)]
-struct Counted {
+struct UserCountProgress {
     users: u64,
     unserved: u64,
-    policies: Vec<CountedPolicy>,
+    policies: Vec<PolicyUserCounts>,
     #[serde(default)]
-    left_out: Vec<LeftOut>,
+    left_out: Vec<UncountedDomain>,
     #[serde(default)]
     people: Vec<UserToRegister>,
     done: bool,
@@ -125,14 +126,14 @@ struct UserToRegister {
 
 /// A domain that could not be read.
 #[derive(Deserialize, Serialize)]
-struct LeftOut {
+struct UncountedDomain {
     domain: String,
     code: String,
     why: String,
 }
 
 #[derive(Deserialize)]
-struct CountedPolicy {
+struct PolicyUserCounts {
     id: String,
     name: String,
     users: u64,
@@ -148,20 +149,20 @@ struct CountedPolicy {
     gone: Vec<String>,
 }
 
-pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Result<(), Failure> {
+pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Result<(), CliError> {
     let path = if *names { "/api/v1/users/count?names=true" } else { "/api/v1/users/count" };
-    let mut download = Client::of(data_dir(&output.local.dir)?).stream_get(path).await?;
-    let mut lines = progress::Lines::default();
+    let mut download = LocalClient::of(data_dir(&output.local.dir)?).stream_get(path).await?;
+    let mut lines = progress::LineBuffer::default();
     let mut last = None;
     let mut people = Vec::new();
     while let Some(piece) = download.piece().await? {
-        for mut counted in lines.take::<Counted>(&piece)? {
+        for mut counted in lines.take::<UserCountProgress>(&piece)? {
             people.append(&mut counted.people);
             last = Some(counted);
         }
     }
-    let Some(counted) = last.filter(|counted: &Counted| counted.done) else {
-        return Err(Failure::not_now("the connection to the node ended early; run the command again"));
+    let Some(counted) = last.filter(|counted: &UserCountProgress| counted.done) else {
+        return Err(CliError::not_now("the connection to the node ended early; run the command again"));
     };
     if output.json {
         let policies: Vec<_> = counted
@@ -183,16 +184,16 @@ pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Resu
         }
         for policy in &counted.policies {
             let name = super::plain(&policy.name);
-            let CountedPolicy { users, must_update, locked, .. } = policy;
+            let PolicyUserCounts { users, must_update, locked, .. } = policy;
             let registered = policy.can_reset.unwrap_or(policy.registered);
             answer(&format!(
                 "{name}: {users} users, {registered} registered, {must_update} must update, {locked} locked"
             ))?;
         }
-        let Counted { users, unserved, .. } = &counted;
+        let UserCountProgress { users, unserved, .. } = &counted;
         answer(&format!("{users} users in all, {unserved} of them served by no policy"))?;
     }
-    for CountedPolicy { name, users, gone, .. } in &counted.policies {
+    for PolicyUserCounts { name, users, gone, .. } in &counted.policies {
         let name = super::plain(name);
         if *users == 0 {
             log(&format!("warning: the policy {name} serves no users"));
@@ -204,16 +205,16 @@ pub(super) async fn count_users(UsersArgs { output, names }: &UsersArgs) -> Resu
             ));
         }
     }
-    for LeftOut { domain, code, why } in &counted.left_out {
+    for UncountedDomain { domain, code, why } in &counted.left_out {
         log(&format!("{}: {}: {}", super::plain(domain), super::plain(code), super::plain(why)));
     }
     match counted.left_out.len() {
         0 => Ok(()),
-        left_out => Err(Failure::failed(format!("{left_out} domains could not be counted completely"))),
+        left_out => Err(CliError::failed(format!("{left_out} domains could not be counted completely"))),
     }
 }
 
-fn conclude(output: &Output, total: &TaskProgress, what: &str) -> Result<(), Failure> {
+fn conclude(output: &OutputArgs, total: &TaskProgress, what: &str) -> Result<(), CliError> {
     let TaskProgress { seen, changed, unchanged, failed, .. } = total;
     if output.json {
         let line = json!({ "seen": seen, "changed": changed, "unchanged": unchanged, "failed": failed });
@@ -223,6 +224,6 @@ fn conclude(output: &Output, total: &TaskProgress, what: &str) -> Result<(), Fai
     }
     match failed {
         0 => Ok(()),
-        _ => Err(Failure::failed(format!("{failed} of {seen} users failed"))),
+        _ => Err(CliError::failed(format!("{failed} of {seen} users failed"))),
     }
 }

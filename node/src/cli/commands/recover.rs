@@ -6,21 +6,21 @@
 //! and can be started again.
 
 use super::ownership::own_data_dir;
-use super::{Failure, answer, confirm, data_dir, log};
+use super::{CliError, answer, confirm, data_dir, log};
 use crate::cli::args::RecoverArgs;
 use crate::host::data_dir::DataDir;
-use crate::host::env::Env;
+use crate::host::env::NodeEnv;
 use crate::host::pid_file::PidFile;
 use crate::host::secret_file;
-use crate::keys::certifier::Holder;
+use crate::keys::certifier::CertificateSubject;
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::{KeyFolder, NewTlsKey, NodeKeys};
 use crate::realm::epoch;
 use passquorum_domain::ports::VaultError;
-use passquorum_domain::state::State;
-use passquorum_domain::state::apply::{Founder, NewEpoch};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::apply::{FirstNode, NewEpoch};
 use passquorum_domain::state::instance::Instance;
-use passquorum_raft::{Reached, Survivor, survey};
+use passquorum_raft::{LogEnd, RecoveredState, survey};
 use rustix::fs::{CWD, RenameFlags, renameat_with};
 use serde_json::json;
 use std::fs::{DirBuilder, File};
@@ -28,10 +28,10 @@ use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-pub(super) async fn run(args: &RecoverArgs) -> Result<(), Failure> {
+pub(super) async fn run(args: &RecoverArgs) -> Result<(), CliError> {
     let data = own_data_dir(&args.output.local.dir)?;
     let claim = PidFile::claim(&data.pid())?;
-    let env = Env::real()?;
+    let env = NodeEnv::real()?;
     let folder = KeyFolder { path: data.keys(), protection: env.protection.clone() };
     let keys = NodeKeys::load(&folder)?;
     let survivor = inspect(&data).await?;
@@ -60,14 +60,14 @@ pub(super) async fn run(args: &RecoverArgs) -> Result<(), Failure> {
     )
 }
 
-fn failed(message: String) -> Failure {
-    Failure { exit: super::Exit::Failed, message }
+fn failed(message: String) -> CliError {
+    CliError { exit: super::CliExitCode::Failed, message }
 }
 
-async fn inspect(data: &DataDir) -> Result<Survivor, Failure> {
+async fn inspect(data: &DataDir) -> Result<RecoveredState, CliError> {
     // Opening a directory that does not exist would create it.
     if !data.store().is_dir() {
-        return Err(Failure::usage(format!("{} contains no node", data.path().display())));
+        return Err(CliError::usage(format!("{} contains no node", data.path().display())));
     }
     let survivor = survey(&data.store()).await?;
     if survivor.state.realm().is_none() {
@@ -78,14 +78,14 @@ async fn inspect(data: &DataDir) -> Result<Survivor, Failure> {
 }
 
 /// Fails if another surviving node has a more complete log.
-async fn compare(args: &RecoverArgs, data: &DataDir, own: &Survivor) -> Result<(), Failure> {
-    let mut best: (Reached, PathBuf) = (own.reached, data.path().to_owned());
+async fn compare(args: &RecoverArgs, data: &DataDir, own: &RecoveredState) -> Result<(), CliError> {
+    let mut best: (LogEnd, PathBuf) = (own.reached, data.path().to_owned());
     for dir in &args.compare {
         let other_data = data_dir(dir)?;
         let _claim = PidFile::claim(&other_data.pid())?;
         let other = inspect(&other_data).await?;
         if other.state.realm().map(|realm| realm.id) != own.state.realm().map(|realm| realm.id) {
-            return Err(Failure::usage(format!("{} belongs to another realm", dir.display())));
+            return Err(CliError::usage(format!("{} belongs to another realm", dir.display())));
         }
         log(&format!("{}: {}", dir.display(), words(other.reached)));
         if other.reached > best.0 {
@@ -104,11 +104,11 @@ async fn compare(args: &RecoverArgs, data: &DataDir, own: &Survivor) -> Result<(
     )))
 }
 
-fn words(reached: Reached) -> String {
+fn words(reached: LogEnd) -> String {
     format!("log index {} in term {}", reached.index, reached.term)
 }
 
-fn show(data: &DataDir, survivor: &Survivor, own: &Instance) {
+fn show(data: &DataDir, survivor: &RecoveredState, own: &Instance) {
     let epoch = survivor.state.realm().map_or(0, |realm| realm.epoch);
     log(&format!(
         "{} is node {} ({}, {}) of realm {:?}, epoch {epoch}. It has {}.",
@@ -131,18 +131,18 @@ fn show(data: &DataDir, survivor: &Survivor, own: &Instance) {
     );
 }
 
-fn realm_name(state: &State) -> String {
+fn realm_name(state: &RealmState) -> String {
     state.config().map(|config| config.general.organisation.clone()).unwrap_or_default()
 }
 
-fn confirm_loss(args: &RecoverArgs, state: &State) -> Result<(), Failure> {
+fn confirm_loss(args: &RecoverArgs, state: &RealmState) -> Result<(), CliError> {
     if args.yes_i_accept_data_loss {
         return Ok(());
     }
     confirm::by_name("the realm's name", &realm_name(state), "--yes-i-accept-data-loss")
 }
 
-struct Recovered {
+struct RecoverySummary {
     epoch: u32,
     index: u64,
     kept: PathBuf,
@@ -152,12 +152,12 @@ async fn recover(
     data: &DataDir,
     keys: &NodeKeys,
     folder: &KeyFolder,
-    env: &Env,
-    survivor: Survivor,
+    env: &NodeEnv,
+    survivor: RecoveredState,
     own: &Instance,
-) -> Result<Recovered, Failure> {
-    let Survivor { state, reached } = survivor;
-    let mut state = State::clone(&state);
+) -> Result<RecoverySummary, CliError> {
+    let RecoveredState { state, reached } = survivor;
+    let mut state = RealmState::clone(&state);
     let (realm, before) = state.realm().map(|realm| (realm.id, realm.epoch)).ok_or(VaultError::NoKey)?;
     let keyring = Arc::new(Keyring::empty(Arc::clone(&env.entropy)));
     let sealing = state.keys().ok_or(VaultError::NoKey)?.sealing;
@@ -165,11 +165,11 @@ async fn recover(
     let at = env.clock.now();
     let index = reached.index;
     let number = epoch::number(before, at);
-    let founder = Founder::Recovered(own.id);
+    let founder = FirstNode::Recovered(own.id);
     state.begin_epoch(NewEpoch { epoch: number, founder, at, index })?;
     let key = NewTlsKey::generate()?;
     let csr = key.signing_request()?;
-    let certified = epoch::certifier(keyring, env).sign(&state, &Holder::from(own), &csr)?;
+    let certified = epoch::certifier(keyring, env).sign(&state, &CertificateSubject::from(own), &csr)?;
     state.certify_founder(own.id, certified.until, at)?;
     let pair = key.certified(&certified.certificate, folder)?;
 
@@ -182,10 +182,10 @@ async fn recover(
     change_places(&new, &data.store())?;
     sync(&kept)?;
     sync(data.path())?;
-    Ok(Recovered { epoch: number, index, kept })
+    Ok(RecoverySummary { epoch: number, index, kept })
 }
 
-fn change_places(new: &Path, old: &Path) -> Result<(), Failure> {
+fn change_places(new: &Path, old: &Path) -> Result<(), CliError> {
     renameat_with(CWD, new, CWD, old, RenameFlags::EXCHANGE).map_err(|error| {
         failed(format!(
             "cannot exchange {} and {} ({error}); copy the data directory to a local file system, such as ext4 or \
@@ -196,6 +196,6 @@ fn change_places(new: &Path, old: &Path) -> Result<(), Failure> {
     })
 }
 
-fn sync(folder: &Path) -> Result<(), Failure> {
+fn sync(folder: &Path) -> Result<(), CliError> {
     Ok(File::open(folder)?.sync_all()?)
 }

@@ -1,8 +1,8 @@
 //! `reports`: lists the reports, prints one, or saves it as a file.
 
-use super::{Failure, answer, data_dir, log, plain, print};
+use super::{CliError, answer, data_dir, log, plain, print};
 use crate::cli::args::{ReportArgs, ReportsCommand};
-use crate::cli::client::Client;
+use crate::cli::client::LocalClient;
 use crate::host::secret_file;
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -28,10 +28,10 @@ struct ReportTable {
     warnings: Vec<String>,
 }
 
-pub(super) async fn run(command: ReportsCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: ReportsCommand) -> Result<(), CliError> {
     match command {
         ReportsCommand::List(output) => {
-            let listed = Client::of(data_dir(&output.local.dir)?).get("/api/v1/reports").await?;
+            let listed = LocalClient::of(data_dir(&output.local.dir)?).get("/api/v1/reports").await?;
             print(&output, listed, |ReportList { reports, actions }| {
                 let rows: Vec<_> =
                     reports.into_iter().map(|report| vec![report.name, report.about]).collect();
@@ -42,14 +42,14 @@ pub(super) async fn run(command: ReportsCommand) -> Result<(), Failure> {
     }
 }
 
-async fn show(args: ReportArgs) -> Result<(), Failure> {
+async fn show(args: ReportArgs) -> Result<(), CliError> {
     let ReportArgs { output, report, from, to, policy, domain, ou, user, action, file } = args;
     let request = json!({
         "report": report, "from": from, "to": to, "policy": policy, "domain": domain, "unit": ou, "name": user, "action": action,
         "file": file.as_deref().map(format_of).transpose()?,
     });
     let mut download =
-        Client::of(data_dir(&output.local.dir)?).stream("/api/v1/reports/run", &request).await?;
+        LocalClient::of(data_dir(&output.local.dir)?).stream("/api/v1/reports/run", &request).await?;
     let mut body = Vec::new();
     while let Some(piece) = download.piece().await? {
         body.extend_from_slice(&piece);
@@ -69,11 +69,11 @@ async fn show(args: ReportArgs) -> Result<(), Failure> {
     })
 }
 
-fn format_of(file: &Path) -> Result<&'static str, Failure> {
+fn format_of(file: &Path) -> Result<&'static str, CliError> {
     let is_it =
         |format: &&str| file.extension().is_some_and(|extension| extension.eq_ignore_ascii_case(format));
     let unknown =
-        || Failure::usage(format!("--file {}: use a name that ends with .csv or .xlsx", file.display()));
+        || CliError::usage(format!("--file {}: use a name that ends with .csv or .xlsx", file.display()));
     ["csv", "xlsx"].into_iter().find(is_it).ok_or_else(unknown)
 }
 

@@ -1,11 +1,11 @@
 //! `run`: runs the node until it receives a signal to stop.
 
-use super::Failure;
+use super::CliError;
 use super::ownership::data_dir_to_run;
-use crate::cli::args::Local;
+use crate::cli::args::DataDirArgs;
 use crate::config::{NodeConfig, file};
-use crate::host::env::Env;
-use crate::host::pid_file::ClaimError;
+use crate::host::env::NodeEnv;
+use crate::host::pid_file::PidFileError;
 use crate::keys::node_keys::{KeyFolder, NodeKeys};
 use crate::server::compose::{Node, StartError};
 use crate::server::supervise;
@@ -13,9 +13,9 @@ use crate::telemetry::log;
 use crate::telemetry::log::LogControl;
 use passquorum_sites::ManualPage;
 
-pub(super) async fn run(args: &Local, manual: &'static [ManualPage]) -> Result<(), Failure> {
+pub(super) async fn run(args: &DataDirArgs, manual: &'static [ManualPage]) -> Result<(), CliError> {
     let config = file::load(&data_dir_to_run(&args.dir)?)?;
-    let env = Env { manual, ..Env::real()?.with_clock_offset(config.drill_clock_offset_ms) };
+    let env = NodeEnv { manual, ..NodeEnv::real()?.with_clock_offset(config.drill_clock_offset_ms) };
     let folder = KeyFolder { path: config.data.keys(), protection: env.protection.clone() };
     let identity = NodeKeys::load(&folder)?.tls.identity;
     let (log, exporter) = log::install(&config, &identity)?;
@@ -26,7 +26,7 @@ pub(super) async fn run(args: &Local, manual: &'static [ManualPage]) -> Result<(
     ended
 }
 
-async fn serve(config: NodeConfig, env: Env, log: LogControl) -> Result<(), Failure> {
+async fn serve(config: NodeConfig, env: NodeEnv, log: LogControl) -> Result<(), CliError> {
     let signal = supervise::stop_signal()?;
     let mut node = Node::start(config, env)
         .await
@@ -38,12 +38,12 @@ async fn serve(config: NodeConfig, env: Env, log: LogControl) -> Result<(), Fail
     Ok(())
 }
 
-fn with_remedy(error: StartError) -> Failure {
+fn with_remedy(error: StartError) -> CliError {
     let remedy = match &error {
-        StartError::Claim(ClaimError::Running(_)) => "; check it with: passquorum status",
+        StartError::Claim(PidFileError::Running(_)) => "; check it with: passquorum status",
         StartError::Listen(_) => "; free the address, or change site.address in node.toml",
         _ => "",
     };
-    let failure = Failure::from(error);
-    Failure { message: failure.message + remedy, ..failure }
+    let failure = CliError::from(error);
+    CliError { message: failure.message + remedy, ..failure }
 }

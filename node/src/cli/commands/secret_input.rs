@@ -1,7 +1,7 @@
 //! Reads secrets from a file, from standard input, or from the terminal without showing them. Secrets are never read
 //! from the command line, which other users of the host can see.
 
-use super::{Failure, log};
+use super::{CliError, log};
 use crate::host::secret_file;
 use passquorum_text::raw_line;
 use rustix::termios::{LocalModes, OptionalActions, Termios, tcgetattr, tcsetattr};
@@ -10,15 +10,15 @@ use std::io::{IsTerminal as _, Read as _, Stdin};
 use std::path::Path;
 use zeroize::Zeroizing;
 
-const MAX_LINE: u64 = 1 << 20;
+const MAX_LINE_BYTES: u64 = 1 << 20;
 
 /// Reads one line from standard input. At a terminal, it asks the question first.
-pub(super) fn line(question: &str) -> Result<SecretString, Failure> {
+pub(super) fn line(question: &str) -> Result<SecretString, CliError> {
     clean(&typed(question)?, "standard input")
 }
 
 /// Reads the first line of a file. `-` is standard input.
-pub(super) fn from(file: &Path, question: &str) -> Result<SecretString, Failure> {
+pub(super) fn from(file: &Path, question: &str) -> Result<SecretString, CliError> {
     if file == Path::new("-") {
         return line(question);
     }
@@ -27,7 +27,7 @@ pub(super) fn from(file: &Path, question: &str) -> Result<SecretString, Failure>
 
 /// The possible readings of a passphrase. The first one is how it is read today. The others are how earlier releases
 /// read it, which kept byte order marks and the line ends of other systems.
-pub(super) fn readings(file: &Path, question: &str) -> Result<Vec<SecretString>, Failure> {
+pub(super) fn readings(file: &Path, question: &str) -> Result<Vec<SecretString>, CliError> {
     let (saved, name) = match file == Path::new("-") {
         true => (typed(question)?, "standard input".to_owned()),
         false => (secret_file::read(file)?, file.display().to_string()),
@@ -35,7 +35,7 @@ pub(super) fn readings(file: &Path, question: &str) -> Result<Vec<SecretString>,
     readings_of(&saved, &name)
 }
 
-fn readings_of(saved: &[u8], name: &str) -> Result<Vec<SecretString>, Failure> {
+fn readings_of(saved: &[u8], name: &str) -> Result<Vec<SecretString>, CliError> {
     let before = std::str::from_utf8(saved).ok().map(|text| text.lines().next().unwrap_or_default());
     let before = before.map(SecretString::from);
     let clean = match (clean(saved, name), &before) {
@@ -54,45 +54,45 @@ fn readings_of(saved: &[u8], name: &str) -> Result<Vec<SecretString>, Failure> {
 }
 
 /// One line with all its bytes.
-fn typed(question: &str) -> Result<Zeroizing<Vec<u8>>, Failure> {
+fn typed(question: &str) -> Result<Zeroizing<Vec<u8>>, CliError> {
     let input = std::io::stdin();
     let hidden = input.is_terminal().then(|| {
         log(question);
-        Hidden::begin(&input)
+        NoEchoGuard::begin(&input)
     });
-    let line = Zeroizing::new(raw_line(&mut input.lock().take(MAX_LINE + 1))?);
+    let line = Zeroizing::new(raw_line(&mut input.lock().take(MAX_LINE_BYTES + 1))?);
     drop(hidden);
-    if line.len() as u64 > MAX_LINE {
-        return Err(Failure::usage(
+    if line.len() as u64 > MAX_LINE_BYTES {
+        return Err(CliError::usage(
             "standard input: its first line is longer than 1 MiB; check what you pass",
         ));
     }
     Ok(line)
 }
 
-fn clean(saved: &[u8], name: &str) -> Result<SecretString, Failure> {
-    secret_file::first_line(saved).map_err(|why| Failure::usage(format!("{name}: {why}")))
+fn clean(saved: &[u8], name: &str) -> Result<SecretString, CliError> {
+    secret_file::first_line(saved).map_err(|why| CliError::usage(format!("{name}: {why}")))
 }
 
 /// Reads a new passphrase. At a terminal, the operator types it twice.
-pub(super) fn choose(file: &Path) -> Result<SecretString, Failure> {
+pub(super) fn choose(file: &Path) -> Result<SecretString, CliError> {
     let first = from(file, "Choose a passphrase, then Enter (it is not shown):")?;
     if file == Path::new("-") && std::io::stdin().is_terminal() {
         let again = line("The same passphrase again:")?;
         if first.expose_secret() != again.expose_secret() {
-            return Err(Failure::usage("the two passphrases differ"));
+            return Err(CliError::usage("the two passphrases differ"));
         }
     }
     Ok(first)
 }
 
 /// Hides what is typed at the terminal until this is dropped.
-struct Hidden<'a> {
+struct NoEchoGuard<'a> {
     terminal: &'a Stdin,
     before: Option<Termios>,
 }
 
-impl<'a> Hidden<'a> {
+impl<'a> NoEchoGuard<'a> {
     fn begin(terminal: &'a Stdin) -> Self {
         let before = tcgetattr(terminal).ok();
         if let Some(before) = &before {
@@ -105,7 +105,7 @@ impl<'a> Hidden<'a> {
     }
 }
 
-impl Drop for Hidden<'_> {
+impl Drop for NoEchoGuard<'_> {
     fn drop(&mut self) {
         if let Some(before) = &self.before {
             let _ = tcsetattr(self.terminal, OptionalActions::Now, before);

@@ -1,25 +1,25 @@
 //! `spe`: diagnoses what a legacy client at the logon screen would find.
 
-use super::{Exit, Failure, answer, input_file, plain, secret_input};
+use super::{CliError, CliExitCode, answer, input_file, plain, secret_input};
 use crate::cli::args::{DiagnoseArgs, SpeCommand};
+use crate::cli::spe::diagnosis::{self, DiagnosisInput, DomainAccess};
 use crate::cli::spe::report::DiagnosisReport;
-use crate::cli::spe::walk::{self, Domain, Start};
-use passquorum_client::settings::{ProxyPlace, ProxySettings, Settings, SettingsError};
+use passquorum_client::settings::{ClientSettings, ClientSettingsError, ProxySettings, ProxySource};
 use passquorum_domain::types::time::Timestamp;
 use std::time::{SystemTime, UNIX_EPOCH};
 
-pub(super) async fn run(command: SpeCommand) -> Result<Exit, Failure> {
+pub(super) async fn run(command: SpeCommand) -> Result<CliExitCode, CliError> {
     match command {
         SpeCommand::Diagnose(args) => diagnose(args).await,
     }
 }
 
-async fn diagnose(args: DiagnoseArgs) -> Result<Exit, Failure> {
+async fn diagnose(args: DiagnoseArgs) -> Result<CliExitCode, CliError> {
     let json = args.json;
     let authorities = input_file::authorities(&args.authorities)?;
     let settings = settings(&args)?;
     let domain = match args.bind_name {
-        Some(account) => Some(Domain {
+        Some(account) => Some(DomainAccess {
             servers: args.servers,
             name_servers: args.name_servers,
             account,
@@ -32,18 +32,19 @@ async fn diagnose(args: DiagnoseArgs) -> Result<Exit, Failure> {
     };
     let since = SystemTime::now().duration_since(UNIX_EPOCH)?;
     let now = Timestamp(u64::try_from(since.as_millis())?);
-    let report = walk::walk(Start { settings, domain, authorities, max_age: args.max_age, now }).await?;
+    let report =
+        diagnosis::walk(DiagnosisInput { settings, domain, authorities, max_age: args.max_age, now }).await?;
     print(&report, json)?;
     Ok(if report.is_good() {
-        Exit::Done
+        CliExitCode::Success
     } else if report.is_temporary() {
-        Exit::NotNow
+        CliExitCode::Unavailable
     } else {
-        Exit::Failed
+        CliExitCode::Failed
     })
 }
 
-fn print(report: &DiagnosisReport, json: bool) -> Result<(), Failure> {
+fn print(report: &DiagnosisReport, json: bool) -> Result<(), CliError> {
     if json {
         let line = serde_json::json!({ "good": report.is_good(), "url": report.url, "steps": report.steps });
         return answer(&line.to_string());
@@ -62,11 +63,11 @@ fn print(report: &DiagnosisReport, json: bool) -> Result<(), Failure> {
     }
 }
 
-fn settings(args: &DiagnoseArgs) -> Result<Settings, Failure> {
+fn settings(args: &DiagnoseArgs) -> Result<ClientSettings, CliError> {
     let mut settings = match &args.settings {
-        Some(file) => Settings::read_route(&input_file::text(file)?)
-            .map_err(|error: SettingsError| Failure::usage(format!("{}: {error}", file.display())))?,
-        None => Settings::default(),
+        Some(file) => ClientSettings::read_route(&input_file::text(file)?)
+            .map_err(|error: ClientSettingsError| CliError::usage(format!("{}: {error}", file.display())))?,
+        None => ClientSettings::default(),
     };
     let given = |option: &Option<String>, held: Option<String>| option.clone().or(held);
     settings.url = given(&args.url, settings.url);
@@ -74,8 +75,8 @@ fn settings(args: &DiagnoseArgs) -> Result<Settings, Failure> {
     settings.affinity = given(&args.affinity, settings.affinity);
     settings.attempts = args.attempts.unwrap_or(settings.attempts);
     let place = match (&args.proxy, &args.proxy_script) {
-        (Some(server), _) => Some(ProxyPlace::Server(server.clone())),
-        (None, Some(script)) => Some(ProxyPlace::Script(script.clone())),
+        (Some(server), _) => Some(ProxySource::Server(server.clone())),
+        (None, Some(script)) => Some(ProxySource::Script(script.clone())),
         (None, None) => None,
     };
     if let Some(place) = place {

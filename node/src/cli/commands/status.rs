@@ -2,18 +2,16 @@
 
 mod watch;
 
-use super::{Exit, Failure, answer, data_dir, day, first_steps, plain};
+use super::{CliError, CliExitCode, answer, data_dir, day, first_steps, plain};
 use crate::cli::args::StatusArgs;
-use crate::cli::client::{Client, ClientError};
+use crate::cli::client::{ClientError, LocalClient};
 use crate::host::env::SystemClock;
 use crate::telemetry::health::{BreachStatus, NodeStatus};
 use http::Method;
 use passquorum_domain::ports::{Clock as _, MemberRole, MemberStatus};
-use passquorum_domain::projections::findings::{
-    Finding, MemberStanding, Severity, findings, has_shared_names,
-};
-use passquorum_domain::state::controllers::Enforcement;
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::projections::findings::{Finding, MemberHealth, Severity, findings, has_shared_names};
+use passquorum_domain::state::controllers::EnforcementStatus;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use passquorum_raft::PeerIdentity;
@@ -25,10 +23,10 @@ use tokio::time::timeout;
 
 const NOTICES_TIMEOUT: Duration = Duration::from_secs(3);
 
-pub(super) async fn run(args: &StatusArgs) -> Result<Exit, Failure> {
-    let client = Client::of(data_dir(&args.output.local.dir)?);
+pub(super) async fn run(args: &StatusArgs) -> Result<CliExitCode, CliError> {
+    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
     if args.watch {
-        return watch::run(&client, args.output.json).await.map(|()| Exit::Done);
+        return watch::run(&client, args.output.json).await.map(|()| CliExitCode::Success);
     }
     if args.ready {
         return ready(&client, args.output.json).await;
@@ -39,62 +37,62 @@ pub(super) async fn run(args: &StatusArgs) -> Result<Exit, Failure> {
     answer(&if args.output.json { in_json(&status)? } else { render(&status) })?;
     if !args.output.json {
         // A node in the perimeter, or one that has just joined, has no configuration to show.
-        let config = client.get(first_steps::LOCAL_CONFIG).await.ok();
+        let config = client.get(first_steps::LOCAL_CONFIG_PATH).await.ok();
         if let Some(step) = config.as_ref().and_then(first_steps::next) {
             answer(&step.to_string())?;
         }
     }
-    Ok(if args.check { checked(&all_findings(&status)) } else { Exit::Done })
+    Ok(if args.check { checked(&all_findings(&status)) } else { CliExitCode::Success })
 }
 
 /// A DMZ node has none, nor has a program of feature level 8.
-pub(super) async fn fetch_notices(client: &Client) -> Vec<Finding> {
+pub(super) async fn fetch_notices(client: &LocalClient) -> Vec<Finding> {
     let response = timeout(NOTICES_TIMEOUT, client.get::<Vec<Finding>>("/api/v1/notices")).await;
     let notices = response.ok().and_then(Result::ok).unwrap_or_default();
     notices.into_iter().map(|notice| Finding { what: plain(&notice.what), ..notice }).collect()
 }
 
 /// `--ready`. It fails with 1 only, since Docker reserves the exit code 2 of a health check.
-async fn ready(client: &Client, in_json: bool) -> Result<Exit, Failure> {
+async fn ready(client: &LocalClient, in_json: bool) -> Result<CliExitCode, CliError> {
     #[derive(Deserialize)]
-    struct Answer {
+    struct ReadinessResponse {
         reasons: Vec<String>,
     }
     let asked = client.exchange(Method::GET, "/ready", &[], Vec::new()).await;
-    let answered = asked.map_err(|error| Failure::failed(error.to_string()))?;
+    let answered = asked.map_err(|error| CliError::failed(error.to_string()))?;
     let is_ready = answered.status().is_success();
     answer(&if in_json {
         String::from_utf8_lossy(answered.body()).into_owned()
     } else if is_ready {
         "ready".to_owned()
     } else {
-        let Answer { reasons } = serde_json::from_slice(answered.body())?;
+        let ReadinessResponse { reasons } = serde_json::from_slice(answered.body())?;
         format!("not ready: {}; for what to do, run: passquorum status", reasons.join("; "))
     })?;
-    Ok(if is_ready { Exit::Done } else { Exit::Failed })
+    Ok(if is_ready { CliExitCode::Success } else { CliExitCode::Failed })
 }
 
 /// The exit code of `--check`, as monitoring plugins define it (Nagios, Icinga, Checkmk).
-fn checked(findings: &[Finding]) -> Exit {
+fn checked(findings: &[Finding]) -> CliExitCode {
     match findings.iter().map(|finding| finding.severity).min() {
-        Some(Severity::Bad) => Exit::Wrong,
-        Some(Severity::Warning) => Exit::Warns,
-        Some(Severity::Note) | None => Exit::Done,
+        Some(Severity::Bad) => CliExitCode::Critical,
+        Some(Severity::Warning) => CliExitCode::Warning,
+        Some(Severity::Note) | None => CliExitCode::Success,
     }
 }
 
 /// The exit code when no status can be read: critical if the node does not run, unknown if the host has no node.
-fn unchecked(error: ClientError) -> Failure {
-    let exit = if error.is_outage() { Exit::Wrong } else { Exit::NotKnown };
-    Failure { exit, message: error.to_string() }
+fn unchecked(error: ClientError) -> CliError {
+    let exit = if error.is_outage() { CliExitCode::Critical } else { CliExitCode::Unknown };
+    CliError { exit, message: error.to_string() }
 }
 
 /// The node's status as JSON, with the findings.
-fn in_json(told: &NodeStatus) -> Result<String, Failure> {
+fn in_json(told: &NodeStatus) -> Result<String, CliError> {
     let mut status = serde_json::to_value(told)?;
     if let Some(status) = status.as_object_mut() {
         status.insert("findings".to_owned(), json!(all_findings(told)));
-        let shared = has_shared_names(&told.cluster).then(|| SHARED.map(PeerIdentity::shared_name));
+        let shared = has_shared_names(&told.cluster).then(|| ROLE_PER_ZONE.map(PeerIdentity::shared_name));
         status.insert("load_balancer_names".to_owned(), json!(shared));
     }
     Ok(status.to_string())
@@ -116,8 +114,12 @@ pub(super) fn of_policies(told: &NodeStatus) -> Vec<Finding> {
     let mut all: Vec<_> = told.idle_policies.iter().map(|policy| idle(policy)).collect();
     all.extend(told.factors.iter().chain(&told.notices).cloned());
     if let Some(BreachStatus::Missing(why)) = &told.breached_passwords {
-        const WHAT: &str = "A policy refuses breached passwords, but this node cannot look them up. Users of that policy cannot choose a new password on this node.";
-        all.push(Finding { severity: Severity::Bad, what: WHAT.to_owned(), remedy: why.clone() });
+        const BREACH_LIST_WARNING: &str = "A policy refuses breached passwords, but this node cannot look them up. Users of that policy cannot choose a new password on this node.";
+        all.push(Finding {
+            severity: Severity::Bad,
+            what: BREACH_LIST_WARNING.to_owned(),
+            remedy: why.clone(),
+        });
     }
     all
 }
@@ -144,11 +146,11 @@ fn expired_certificate(told: &NodeStatus, now: Timestamp) -> Option<Finding> {
 
 /// Certificates that are not valid yet.
 pub(super) fn early_certificates(told: &NodeStatus, now: Timestamp) -> impl Iterator<Item = Finding> {
-    const OWN: &str = "The node renews its own certificate as soon as the realm has a leader. If the certificate is your own, replace it.";
-    const AUTHORITY: &str = "Install keys/authority.crt of a voter there again. It is a newer certificate of the same CA and is already valid.";
+    const CERTIFICATE_REMEDY: &str = "The node renews its own certificate as soon as the realm has a leader. If the certificate is your own, replace it.";
+    const CA_REMEDY: &str = "Install keys/authority.crt of a voter there again. It is a newer certificate of the same CA and is already valid.";
     let certificates = [
-        (told.site_certificate_begins, "that this node presents", OWN),
-        (told.authority_begins, "of the realm's CA", AUTHORITY),
+        (told.site_certificate_begins, "that this node presents", CERTIFICATE_REMEDY),
+        (told.authority_begins, "of the realm's CA", CA_REMEDY),
     ];
     certificates.into_iter().filter_map(move |(begins, which, remedy)| {
         let begins = begins.filter(|begins| now < *begins).map(utc::format)?;
@@ -161,7 +163,7 @@ pub(super) fn early_certificates(told: &NodeStatus, now: Timestamp) -> impl Iter
 }
 
 /// One role on each side of the perimeter.
-const SHARED: [Role; 2] = [Role::Voter, Role::DmzLearner];
+const ROLE_PER_ZONE: [NodeRole; 2] = [NodeRole::Voter, NodeRole::DmzLearner];
 
 fn word(severity: Severity) -> &'static str {
     match severity {
@@ -204,7 +206,7 @@ fn render(told: &NodeStatus) -> String {
         let number = |value: Option<u64>| value.map_or_else(|| "?".to_owned(), |value| value.to_string());
         let applied = number(member.applied);
         let lag = number(member.lag);
-        let standing = MemberStanding::of(member, status).as_str();
+        let standing = MemberHealth::of(member, status).as_str();
         let at = address(member, &status.members);
         let engine = member.engine.map_or_else(|| "?".to_owned(), |engine| engine.to_string());
         let id = member.id.0;
@@ -216,7 +218,7 @@ fn render(told: &NodeStatus) -> String {
         );
     }
     if has_shared_names(status) {
-        let [inner, perimeter] = SHARED.map(PeerIdentity::shared_name);
+        let [inner, perimeter] = ROLE_PER_ZONE.map(PeerIdentity::shared_name);
         let _ = write!(
             out,
             "\nload balancers may check certificates for {inner}, in the DMZ for {perimeter} (ops/haproxy/haproxy.cfg)"
@@ -235,7 +237,7 @@ fn render(told: &NodeStatus) -> String {
     }
     for domain in &told.controllers {
         let all = &domain.status.controllers;
-        let enforcing = all.iter().filter(|one| one.enforcement == Enforcement::Enforces).count();
+        let enforcing = all.iter().filter(|one| one.enforcement == EnforcementStatus::Enforces).count();
         let _ = write!(
             out,
             "\ncontrollers of {} that enforce the password rules: {enforcing} of {}",

@@ -1,8 +1,8 @@
 //! `tasks`: shows and starts the daily tasks.
 
-use super::{Failure, answer, data_dir, plain};
-use crate::cli::args::{Output, RunTaskArgs, TasksCommand};
-use crate::cli::client::Client;
+use super::{CliError, answer, data_dir, plain};
+use crate::cli::args::{OutputArgs, RunTaskArgs, TasksCommand};
+use crate::cli::client::LocalClient;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use serde::Deserialize;
@@ -10,23 +10,23 @@ use serde_json::{Value, json};
 use std::fmt::Write as _;
 
 #[derive(Deserialize)]
-struct Overview {
+struct TaskListing {
     daily_at: String,
-    tasks: Vec<Task>,
-    statistics: Option<Statistics>,
+    tasks: Vec<ListedTask>,
+    statistics: Option<UserTotals>,
 }
 
 #[derive(Deserialize)]
-struct Task {
+struct ListedTask {
     task: String,
     domain: Option<String>,
     asked: bool,
     next: Option<Timestamp>,
-    run: Option<Run>,
+    run: Option<ListedTaskRun>,
 }
 
 #[derive(Deserialize)]
-struct Run {
+struct ListedTaskRun {
     begun_at: Timestamp,
     ended_at: Option<Timestamp>,
     people: u64,
@@ -36,16 +36,16 @@ struct Run {
 }
 
 #[derive(Deserialize)]
-struct Statistics {
+struct UserTotals {
     counted_at: Timestamp,
     users: u64,
     unserved: u64,
-    policies: Vec<Policy>,
+    policies: Vec<PolicyTotals>,
     left_out: Vec<String>,
 }
 
 #[derive(Deserialize)]
-struct Policy {
+struct PolicyTotals {
     name: String,
     users: u64,
     registered: u64,
@@ -55,18 +55,18 @@ struct Policy {
     locked: u64,
 }
 
-pub(super) async fn run(command: TasksCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: TasksCommand) -> Result<(), CliError> {
     match command {
         TasksCommand::Show(output) => show(&output).await,
         TasksCommand::Run(args) => ask(&args).await,
     }
 }
 
-fn client(output: &Output) -> Result<Client, Failure> {
-    Ok(Client::of(data_dir(&output.local.dir)?))
+fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
+    Ok(LocalClient::of(data_dir(&output.local.dir)?))
 }
 
-async fn show(output: &Output) -> Result<(), Failure> {
+async fn show(output: &OutputArgs) -> Result<(), CliError> {
     let shown: Value = client(output)?.get("/api/v1/tasks").await?;
     if output.json {
         return answer(&shown.to_string());
@@ -74,7 +74,7 @@ async fn show(output: &Output) -> Result<(), Failure> {
     answer(&render(&serde_json::from_value(shown)?))
 }
 
-fn render(Overview { daily_at, tasks, statistics }: &Overview) -> String {
+fn render(TaskListing { daily_at, tasks, statistics }: &TaskListing) -> String {
     let mut out = format!("daily at {daily_at}, except for tasks with their own days or time");
     for task in tasks {
         let domain = task.domain.as_deref().map(plain).unwrap_or_default();
@@ -94,7 +94,7 @@ fn render(Overview { daily_at, tasks, statistics }: &Overview) -> String {
     let unserved = counted.unserved;
     let at = utc::format(counted.counted_at);
     let _ = write!(out, "\n{users} users on {at}, {unserved} of them served by no policy");
-    for Policy { name, users, registered, can_reset, must_update, locked } in &counted.policies {
+    for PolicyTotals { name, users, registered, can_reset, must_update, locked } in &counted.policies {
         let registered = can_reset.unwrap_or(*registered);
         let name = plain(name);
         let _ = write!(
@@ -108,8 +108,8 @@ fn render(Overview { daily_at, tasks, statistics }: &Overview) -> String {
     out
 }
 
-fn told(run: &Run) -> String {
-    let Run { people, without_address, failed, .. } = run;
+fn told(run: &ListedTaskRun) -> String {
+    let ListedTaskRun { people, without_address, failed, .. } = run;
     let standing = match (run.ended_at, &run.trouble) {
         (Some(end), _) => format!("done {}", utc::format(end)),
         (None, Some(code)) => format!("waiting ({code}), started {}", utc::format(run.begun_at)),
@@ -118,7 +118,7 @@ fn told(run: &Run) -> String {
     format!("{standing}: {people} users, {without_address} without an email address, {failed} failed")
 }
 
-async fn ask(args: &RunTaskArgs) -> Result<(), Failure> {
+async fn ask(args: &RunTaskArgs) -> Result<(), CliError> {
     let body = json!({ "task": args.task, "domain": args.domain });
     let asked: Value = client(&args.output)?.post("/api/v1/tasks/run", &body).await?;
     if args.output.json {

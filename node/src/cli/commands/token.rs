@@ -1,8 +1,8 @@
 //! `token`: creates, lists and revokes tokens. `replace` also creates one.
 
-use super::{Failure, answer, data_dir, log, plain};
-use crate::cli::args::{Output, ReplaceArgs, RevokeTokenArgs, TokenArgs, TokenCommand};
-use crate::cli::client::{Client, ClientError};
+use super::{CliError, answer, data_dir, log, plain};
+use crate::cli::args::{OutputArgs, ReplaceArgs, RevokeTokenArgs, TokenArgs, TokenCommand};
+use crate::cli::client::{ClientError, LocalClient};
 use http::Method;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -10,9 +10,9 @@ use passquorum_domain::types::utc;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-const JOIN_LIFE: Span = Span::hours(24);
+const JOIN_TOKEN_TTL: Span = Span::hours(24);
 
-pub(super) async fn run(command: TokenCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: TokenCommand) -> Result<(), CliError> {
     match command {
         TokenCommand::Create(args) => create(&args).await,
         TokenCommand::List(output) => list(&output).await,
@@ -20,7 +20,7 @@ pub(super) async fn run(command: TokenCommand) -> Result<(), Failure> {
     }
 }
 
-async fn create(args: &TokenArgs) -> Result<(), Failure> {
+async fn create(args: &TokenArgs) -> Result<(), CliError> {
     let (path, body) = request(args);
     show(&args.output, path, &body).await?;
     if args.api && args.life.is_none() {
@@ -32,67 +32,67 @@ async fn create(args: &TokenArgs) -> Result<(), Failure> {
 }
 
 #[derive(Deserialize)]
-struct ApiToken {
+struct ApiTokenEntry {
     id: String,
     name: String,
     scopes: Vec<String>,
     #[serde(flatten)]
-    origin: Origin,
+    origin: TokenEntryOrigin,
     expires_at: Option<Timestamp>,
     last_used_at: Option<Timestamp>,
 }
 
 #[derive(Deserialize)]
-struct JoinToken {
+struct JoinTokenEntry {
     id: String,
     role: Value,
     #[serde(flatten)]
-    origin: Origin,
+    origin: TokenEntryOrigin,
     expires_at: Timestamp,
     used_by: Option<u64>,
 }
 
 #[derive(Deserialize)]
-struct Origin {
+struct TokenEntryOrigin {
     made_by: Option<String>,
     made_at: Option<Timestamp>,
 }
 
-async fn list(output: &Output) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&output.local.dir)?);
+async fn list(output: &OutputArgs) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
     let api: Value = client.get("/api/v1/api-tokens").await?;
     let join: Value = client.get("/api/v1/join-tokens").await?;
     if output.json {
         return answer(&json!({ "api_tokens": api, "join_tokens": join }).to_string());
     }
-    let api: Vec<ApiToken> = serde_json::from_value(api)?;
-    let join: Vec<JoinToken> = serde_json::from_value(join)?;
+    let api: Vec<ApiTokenEntry> = serde_json::from_value(api)?;
+    let join: Vec<JoinTokenEntry> = serde_json::from_value(join)?;
     let mut rows =
         vec![["ID", "NAME OR ROLE", "MAY", "MADE BY", "MADE", "ENDS", "LAST USED"].map(str::to_owned)];
-    rows.extend(api.into_iter().map(ApiToken::row));
-    rows.extend(join.into_iter().map(JoinToken::row));
+    rows.extend(api.into_iter().map(ApiTokenEntry::row));
+    rows.extend(join.into_iter().map(JoinTokenEntry::row));
     if rows.len() == 1 {
         return answer("there is no token");
     }
     answer(&table(&rows))
 }
 
-type Row = [String; 7];
+type TokenTableRow = [String; 7];
 
 fn at(at: Option<Timestamp>, else_: &str) -> String {
     at.map_or_else(|| else_.to_owned(), utc::format)
 }
 
-impl ApiToken {
-    fn row(self) -> Row {
+impl ApiTokenEntry {
+    fn row(self) -> TokenTableRow {
         let Self { id, name, scopes, origin, expires_at, last_used_at } = self;
         let [by, made] = origin.columns();
         [id, plain(&name), scopes.join(","), by, made, at(expires_at, "never"), at(last_used_at, "-")]
     }
 }
 
-impl JoinToken {
-    fn row(self) -> Row {
+impl JoinTokenEntry {
+    fn row(self) -> TokenTableRow {
         let Self { id, role, origin, expires_at, used_by } = self;
         let [by, made] = origin.columns();
         let used = used_by.map_or_else(|| "-".to_owned(), |node| format!("by node {node}"));
@@ -101,29 +101,29 @@ impl JoinToken {
     }
 }
 
-impl Origin {
+impl TokenEntryOrigin {
     fn columns(self) -> [String; 2] {
         [self.made_by.map_or_else(|| "-".to_owned(), |by| plain(&by)), at(self.made_at, "-")]
     }
 }
 
 /// Formats rows with each column as wide as its widest cell.
-fn table(rows: &[Row]) -> String {
+fn table(rows: &[TokenTableRow]) -> String {
     let mut widths = [0; 7];
     for row in rows {
         for (width, cell) in widths.iter_mut().zip(row) {
             *width = cell.chars().count().max(*width);
         }
     }
-    let line = |row: &Row| {
+    let line = |row: &TokenTableRow| {
         let cells = row.iter().zip(widths).map(|(cell, width)| format!("{cell:width$}"));
         cells.collect::<Vec<_>>().join("  ").trim_end().to_owned()
     };
     rows.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
-async fn revoke(args: &RevokeTokenArgs) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&args.local.dir)?);
+async fn revoke(args: &RevokeTokenArgs) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&args.local.dir)?);
     let end = async |kind: &str| {
         client.send(Method::DELETE, &format!("/api/v1/{kind}/{}", args.id), &[], Vec::new()).await
     };
@@ -137,7 +137,7 @@ async fn revoke(args: &RevokeTokenArgs) -> Result<(), Failure> {
 }
 
 /// Creates the token for a node that replaces another one.
-pub(super) async fn replace(args: &ReplaceArgs) -> Result<(), Failure> {
+pub(super) async fn replace(args: &ReplaceArgs) -> Result<(), CliError> {
     let ReplaceArgs { of, life } = args;
     let body = json!({ "replaces": of.node, "life_seconds": life.0 / 1000 });
     show(&of.output, "/api/v1/join-tokens", &body).await?;
@@ -151,8 +151,8 @@ pub(super) async fn replace(args: &ReplaceArgs) -> Result<(), Failure> {
 }
 
 /// Requests a token and prints it.
-async fn show(output: &Output, path: &str, body: &Value) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&output.local.dir)?);
+async fn show(output: &OutputArgs, path: &str, body: &Value) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
     let created: Value = client.post(path, body).await?;
     if output.json {
         return answer(&created.to_string());
@@ -164,7 +164,7 @@ fn request(args: &TokenArgs) -> (&'static str, Value) {
     let seconds = |life: Span| life.0 / 1000;
     match args.role {
         Some(role) => {
-            let life = args.life.unwrap_or(JOIN_LIFE);
+            let life = args.life.unwrap_or(JOIN_TOKEN_TTL);
             ("/api/v1/join-tokens", json!({ "role": role, "life_seconds": seconds(life) }))
         }
         None => {
@@ -180,8 +180,9 @@ mod tests {
 
     #[test]
     fn a_list_has_its_columns_below_each_other_and_moves_no_cursor() {
-        let origin = || Origin { made_by: Some("CORP\\rita".to_owned()), made_at: Some(Timestamp(0)) };
-        let api = ApiToken {
+        let origin =
+            || TokenEntryOrigin { made_by: Some("CORP\\rita".to_owned()), made_at: Some(Timestamp(0)) };
+        let api = ApiTokenEntry {
             id: "a".to_owned(),
             name: "ci\u{1b}[2J".to_owned(),
             scopes: vec!["read".to_owned(), "config".to_owned()],
@@ -189,7 +190,7 @@ mod tests {
             expires_at: None,
             last_used_at: None,
         };
-        let join = JoinToken {
+        let join = JoinTokenEntry {
             id: "bb".to_owned(),
             role: "voter".into(),
             origin: origin(),

@@ -1,24 +1,24 @@
 //! `upgrade`: shows which release each node runs, and finishes a rolling upgrade.
 
-use super::{Failure, answer, data_dir};
-use crate::cli::args::{Output, UpgradeCommand};
-use crate::cli::client::Client;
-use passquorum_domain::ports::{NodeSupport, Support, UpgradeStatus};
+use super::{CliError, answer, data_dir};
+use crate::cli::args::{OutputArgs, UpgradeCommand};
+use crate::cli::client::LocalClient;
+use passquorum_domain::ports::{LevelSupport, NodeSupport, UpgradeStatus};
 use serde_json::{Value, json};
 use std::fmt::Write as _;
 
-pub(super) async fn run(command: UpgradeCommand) -> Result<(), Failure> {
+pub(super) async fn run(command: UpgradeCommand) -> Result<(), CliError> {
     match command {
         UpgradeCommand::Status(output) => status(&output).await,
         UpgradeCommand::Finalise(output) => finalise(&output).await,
     }
 }
 
-fn client(output: &Output) -> Result<Client, Failure> {
-    Ok(Client::of(data_dir(&output.local.dir)?))
+fn client(output: &OutputArgs) -> Result<LocalClient, CliError> {
+    Ok(LocalClient::of(data_dir(&output.local.dir)?))
 }
 
-async fn status(output: &Output) -> Result<(), Failure> {
+async fn status(output: &OutputArgs) -> Result<(), CliError> {
     let status: UpgradeStatus = client(output)?.get("/api/v1/upgrade").await?;
     if output.json {
         let mut told = serde_json::to_value(&status)?;
@@ -38,8 +38,8 @@ fn render(status: &UpgradeStatus) -> String {
     );
     for NodeSupport { node, name, role, supports } in nodes {
         let (version, reaches) = match supports {
-            Support::Known { level, version } => (super::plain(version), level.to_string()),
-            Support::Silent => ("?".to_owned(), "does not answer".to_owned()),
+            LevelSupport::Known { level, version } => (super::plain(version), level.to_string()),
+            LevelSupport::Silent => ("?".to_owned(), "does not answer".to_owned()),
         };
         let id = node.0;
         let role = role.as_str();
@@ -59,7 +59,7 @@ fn render(status: &UpgradeStatus) -> String {
     out
 }
 
-async fn finalise(output: &Output) -> Result<(), Failure> {
+async fn finalise(output: &OutputArgs) -> Result<(), CliError> {
     let raised: Value = client(output)?.post("/api/v1/upgrade/finalise", &json!({})).await?;
     if output.json {
         return answer(&raised.to_string());
@@ -71,7 +71,7 @@ async fn finalise(output: &Output) -> Result<(), Failure> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use passquorum_domain::state::instance::Role;
+    use passquorum_domain::state::instance::NodeRole;
     use passquorum_domain::types::feature_level::FeatureLevel;
     use passquorum_domain::types::ids::NodeId;
 
@@ -80,14 +80,14 @@ mod tests {
         let node = |number, supports| NodeSupport {
             node: NodeId(number),
             name: format!("n{number}"),
-            role: Role::Voter,
+            role: NodeRole::Voter,
             supports,
         };
-        let known = || Support::Known { level: FeatureLevel::CURRENT, version: "9.9.9".to_owned() };
+        let known = || LevelSupport::Known { level: FeatureLevel::CURRENT, version: "9.9.9".to_owned() };
         let mut status = UpgradeStatus {
             level: FeatureLevel::SIXTH,
             supported: FeatureLevel::CURRENT,
-            nodes: vec![node(1, known()), node(2, Support::Silent)],
+            nodes: vec![node(1, known()), node(2, LevelSupport::Silent)],
         };
         let told = render(&status);
         for wanted in ["9.9.9", "does not answer", "\nnode 2 (n2) "] {

@@ -2,27 +2,27 @@
 //! verifies. An import shows its changes like `config plan` and applies them like any other change.
 
 use super::config::readable;
-use super::{Exit, Failure, answer, data_dir, input_file, log, plain, tell_warnings};
+use super::{CliError, CliExitCode, answer, data_dir, input_file, log, plain, tell_warnings};
 use crate::cli::args::{ExportWorkflowsArgs, ImportWorkflowsArgs, WorkflowsCommand};
-use crate::cli::client::Client;
+use crate::cli::client::LocalClient;
 use http::Method;
 use passquorum_domain::config::{ConfigChange, ObjectDifference, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::ports::Signer;
+use passquorum_domain::ports::BundleSigner;
 use passquorum_domain::types::ids::{Revision, WorkflowId};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
-pub(super) async fn run(command: WorkflowsCommand) -> Result<Exit, Failure> {
+pub(super) async fn run(command: WorkflowsCommand) -> Result<CliExitCode, CliError> {
     match command {
-        WorkflowsCommand::Export(args) => export(&args).await.map(|()| Exit::Done),
+        WorkflowsCommand::Export(args) => export(&args).await.map(|()| CliExitCode::Success),
         WorkflowsCommand::Import(args) => import(&args).await,
     }
 }
 
-async fn export(args: &ExportWorkflowsArgs) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&args.output.local.dir)?);
+async fn export(args: &ExportWorkflowsArgs) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
     let policy = policy(&client, &args.policy).await?;
     let chosen: BTreeSet<WorkflowId> = if args.workflows.is_empty() {
         policy.workflows.iter().map(|workflow| workflow.id).collect()
@@ -33,56 +33,56 @@ async fn export(args: &ExportWorkflowsArgs) -> Result<(), Failure> {
     let signed = client.send(Method::POST, "/api/v1/workflows/export", &[], request).await?;
     let file = args.out.display();
     let count = chosen.len();
-    std::fs::write(&args.out, signed.body()).map_err(|error| Failure::failed(format!("{file}: {error}")))?;
+    std::fs::write(&args.out, signed.body()).map_err(|error| CliError::failed(format!("{file}: {error}")))?;
     if args.output.json {
         return answer(&json!({ "file": args.out, "workflows": chosen }).to_string());
     }
     answer(&format!("{count} workflows of {} are written to {file}", plain(&policy.name)))
 }
 
-async fn policy(client: &Client, name: &str) -> Result<ManagementPolicy, Failure> {
+async fn policy(client: &LocalClient, name: &str) -> Result<ManagementPolicy, CliError> {
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let known: Vec<_> = config.policies.iter().map(|policy| plain(&policy.name)).collect();
     let found = config.policies.into_iter().find(|policy| policy.name.eq_ignore_ascii_case(name));
     found.ok_or_else(|| {
-        Failure::usage(format!("--policy {name}: there is no such policy; there are: {}", known.join(", ")))
+        CliError::usage(format!("--policy {name}: there is no such policy; there are: {}", known.join(", ")))
     })
 }
 
-fn workflow(policy: &ManagementPolicy, name: &str) -> Result<WorkflowId, Failure> {
+fn workflow(policy: &ManagementPolicy, name: &str) -> Result<WorkflowId, CliError> {
     let mut found = policy.workflows.iter().filter(|workflow| {
         workflow.name.eq_ignore_ascii_case(name) || workflow.id.to_string().eq_ignore_ascii_case(name)
     });
     match (found.next(), found.next()) {
         (Some(one), None) => Ok(one.id),
         (Some(_), Some(_)) => {
-            Err(Failure::usage(format!("--workflow {name}: several workflows have this name; use an id")))
+            Err(CliError::usage(format!("--workflow {name}: several workflows have this name; use an id")))
         }
         (None, _) => {
             let known: Vec<_> = policy.workflows.iter().map(|workflow| plain(&workflow.name)).collect();
             let known = known.join(", ");
-            Err(Failure::usage(format!("--workflow {name}: there is no such workflow; there are: {known}")))
+            Err(CliError::usage(format!("--workflow {name}: there is no such workflow; there are: {known}")))
         }
     }
 }
 
 /// The node's description of what a file would change.
 #[derive(Deserialize)]
-struct Plan {
-    signer: Signer,
+struct WorkflowImportPlan {
+    signer: BundleSigner,
     base: Revision,
     change: ConfigChange,
     differences: Vec<ObjectDifference>,
     warnings: Vec<String>,
 }
 
-async fn import(args: &ImportWorkflowsArgs) -> Result<Exit, Failure> {
+async fn import(args: &ImportWorkflowsArgs) -> Result<CliExitCode, CliError> {
     let text = input_file::text(&args.file)?;
-    let client = Client::of(data_dir(&args.output.local.dir)?);
+    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
     let policy = policy(&client, &args.policy).await?;
     let request = json!({ "policy": policy.id, "bundle": text, "trust": args.trust });
-    let plan: Plan = client.post("/api/v1/workflows/plan", &request).await?;
-    let Plan { signer, base, change, differences, warnings } = plan;
+    let plan: WorkflowImportPlan = client.post("/api/v1/workflows/plan", &request).await?;
+    let WorkflowImportPlan { signer, base, change, differences, warnings } = plan;
     warnings.iter().for_each(|warning| log(&plain(warning)));
     let is_done = args.dry_run || differences.is_empty();
     let revision = if is_done {
@@ -109,5 +109,5 @@ async fn import(args: &ImportWorkflowsArgs) -> Result<Exit, Failure> {
         };
         answer(&format!("signed by {}\n{}{end}", plain(&signer.to_string()), readable(&differences)))?;
     }
-    Ok(if args.dry_run && !differences.is_empty() { Exit::Differs } else { Exit::Done })
+    Ok(if args.dry_run && !differences.is_empty() { CliExitCode::Differs } else { CliExitCode::Success })
 }

@@ -1,8 +1,8 @@
 //! Reports which service connection points a client uses, and what is wrong with the others.
 
-use super::report::{DiagnosisReport, Fault, Stage};
-use passquorum_client::choice::{Rule, Verdict, instant};
-use passquorum_client::point::Point;
+use super::report::{DiagnosisReport, DiagnosisStage, Fault};
+use passquorum_client::connection_point::DiscoveredPoint;
+use passquorum_client::site_selection::{PointFilter, PointUsability, instant};
 use std::time::Duration;
 
 fn age(span: Duration) -> String {
@@ -13,7 +13,7 @@ fn age(span: Duration) -> String {
     }
 }
 
-fn described(point: &Point, now: Duration) -> String {
+fn described(point: &DiscoveredPoint, now: Duration) -> String {
     let whose = match (&point.realm, &point.node) {
         (Some(realm), Some(node)) => format!("realm {realm}, node {node}"),
         (Some(realm), None) => format!("realm {realm}"),
@@ -30,56 +30,56 @@ fn described(point: &Point, now: Duration) -> String {
 
 /// The points that a client uses, in its order. The report names what is wrong with the others.
 pub(super) fn choose<'p>(
-    points: &'p [Point],
-    rule: Rule<'_>,
+    points: &'p [DiscoveredPoint],
+    rule: PointFilter<'_>,
     report: &mut DiagnosisReport,
-) -> Vec<&'p Point> {
+) -> Vec<&'p DiscoveredPoint> {
     if points.is_empty() {
-        report.wrong(Stage::Points, None, Fault::NoPoint, "there is no service connection point");
+        report.wrong(DiagnosisStage::Points, None, Fault::NoPoint, "there is no service connection point");
         return Vec::new();
     }
     for point in points {
         let dn = Some(point.dn.as_str());
         let saw = described(point, rule.now);
         let (fault, saw) = match rule.judge(point) {
-            Verdict::Usable => (None, saw),
-            Verdict::OtherRealm => (None, format!("ignored because of the realm affinity: {saw}")),
-            Verdict::NoUrl => {
+            PointUsability::Usable => (None, saw),
+            PointUsability::OtherRealm => (None, format!("ignored because of the realm affinity: {saw}")),
+            PointUsability::NoUrl => {
                 (Some(Fault::PointUnreadable), format!("ignored because it names no URL: {saw}"))
             }
-            Verdict::NoAge => {
+            PointUsability::NoTimestamp => {
                 (Some(Fault::PointUnreadable), format!("ignored because its age is not known: {saw}"))
             }
-            Verdict::InFuture => (
+            PointUsability::InFuture => (
                 Some(Fault::PointInFuture),
                 format!("{saw}; this time is in the future by the clock of this host"),
             ),
-            Verdict::Stale => (
+            PointUsability::Stale => (
                 Some(Fault::PointStale),
                 format!("ignored because it is older than {}: {saw}", age(rule.max_age)),
             ),
         };
         match fault {
-            None => report.good(Stage::Points, dn, saw),
-            Some(fault) => report.doubtful(Stage::Points, dn, fault, saw),
+            None => report.good(DiagnosisStage::Points, dn, saw),
+            Some(fault) => report.doubtful(DiagnosisStage::Points, dn, fault, saw),
         }
     }
     let taken = rule.choose(points);
     match taken.first() {
-        None if points.iter().all(|point| rule.judge(point) == Verdict::OtherRealm) => {
+        None if points.iter().all(|point| rule.judge(point) == PointUsability::OtherRealm) => {
             let realm = rule.affinity.unwrap_or_default();
             report.wrong(
-                Stage::Choice,
+                DiagnosisStage::Choice,
                 None,
                 Fault::RealmUnknown,
                 format!("no point belongs to realm {realm}"),
             );
         }
-        None => report.wrong(Stage::Choice, None, Fault::AllPointsUnfit, "no point can be used"),
+        None => report.wrong(DiagnosisStage::Choice, None, Fault::AllPointsUnfit, "no point can be used"),
         Some(first) if first.realm.is_none() && points.iter().any(|point| point.realm.is_some()) => {
             let saw =
                 "this point is the newest but belongs to another product, although this realm has points here".to_owned();
-            report.wrong(Stage::Choice, Some(&first.dn), Fault::ForeignPointNewer, saw);
+            report.wrong(DiagnosisStage::Choice, Some(&first.dn), Fault::ForeignPointNewer, saw);
         }
         Some(first) => {
             let why = if taken.len() > 1 {
@@ -87,7 +87,7 @@ pub(super) fn choose<'p>(
             } else {
                 "it is the only point that can be used"
             };
-            report.good(Stage::Choice, Some(&first.dn), why);
+            report.good(DiagnosisStage::Choice, Some(&first.dn), why);
         }
     }
     taken
@@ -96,34 +96,34 @@ pub(super) fn choose<'p>(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use passquorum_client::choice::MAX_AGE;
-    use passquorum_domain::projections::points::FRESH_FOR;
+    use passquorum_client::site_selection::MAX_AGE;
+    use passquorum_domain::projections::points::MAX_POINT_AGE;
 
     fn now() -> Duration {
         instant("2026-11-25T23:00:00Z").unwrap()
     }
 
-    fn point(name: &str, stamp: &str, realm: Option<&str>) -> Point {
-        Point {
+    fn point(name: &str, stamp: &str, realm: Option<&str>) -> DiscoveredPoint {
+        DiscoveredPoint {
             dn: format!("CN={name}"),
             name: name.to_owned(),
             urls: vec![format!("https://{name}/PMUser/")],
             stamp: Some(stamp.to_owned()),
             realm: realm.map(str::to_owned),
-            ..Point::default()
+            ..DiscoveredPoint::default()
         }
     }
 
-    fn taken(points: &[Point], affinity: Option<&str>) -> (Vec<String>, Vec<Fault>) {
+    fn taken(points: &[DiscoveredPoint], affinity: Option<&str>) -> (Vec<String>, Vec<Fault>) {
         let mut report = DiagnosisReport::default();
-        let taken = choose(points, Rule { affinity, now: now(), max_age: MAX_AGE }, &mut report);
+        let taken = choose(points, PointFilter { affinity, now: now(), max_age: MAX_AGE }, &mut report);
         let names = taken.iter().map(|point| point.name.clone()).collect();
         (names, report.steps.iter().filter_map(|step| step.fault).collect())
     }
 
     #[test]
     fn clients_and_the_realm_agree_when_a_point_is_stale() {
-        assert_eq!(MAX_AGE, Duration::from_millis(FRESH_FOR.0));
+        assert_eq!(MAX_AGE, Duration::from_millis(MAX_POINT_AGE.0));
     }
 
     #[test]
@@ -140,8 +140,10 @@ mod tests {
         assert_eq!(taken(&foreign, Some("x")).1, [Fault::RealmUnknown]);
         assert_eq!(taken(&[], None).1, [Fault::NoPoint]);
         assert_eq!(taken(&points[2..], None).1, [Fault::PointStale, Fault::AllPointsUnfit]);
-        let wild =
-            [point("w", "2027-11-25T20:00:00Z", Some("r")), Point { stamp: None, ..points[0].clone() }];
+        let wild = [
+            point("w", "2027-11-25T20:00:00Z", Some("r")),
+            DiscoveredPoint { stamp: None, ..points[0].clone() },
+        ];
         assert_eq!(
             taken(&wild, None),
             (vec!["w".to_owned()], vec![Fault::PointInFuture, Fault::PointUnreadable])

@@ -1,15 +1,15 @@
 //! Connects to one server: host name, TCP, an optional proxy, TLS, one HTTP request. Each step leaves a note, and the
 //! first step that fails returns its fault.
 
-use super::report::{Fault, Stage};
+use super::report::{DiagnosisStage, Fault};
 use crate::http::connection::ask;
 use crate::http::tunnel;
 use bytes::Bytes;
 use http::{Request, Response};
 use http_body_util::Full;
-use passquorum_client::proxy::Way;
-use passquorum_client::target::Target;
-use passquorum_text::Certificates;
+use passquorum_client::proxy::ProxyChoice;
+use passquorum_client::target_url::TargetUrl;
+use passquorum_text::CertificateFile;
 use rustls::client::WebPkiServerVerifier;
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::crypto::ring;
@@ -28,33 +28,33 @@ use x509_parser::prelude::{FromDer as _, GeneralName, X509Certificate};
 const STEP_TIMEOUT: Duration = Duration::from_secs(8);
 
 /// What each step found.
-pub(super) type Notes = Vec<(Stage, String)>;
+pub(super) type StageNotes = Vec<(DiagnosisStage, String)>;
 
 /// Why the connection failed.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct ConnectError {
-    pub(super) stage: Stage,
+    pub(super) stage: DiagnosisStage,
     pub(super) fault: Fault,
     pub(super) saw: String,
 }
 
-fn problem(stage: Stage, fault: Fault, saw: impl Into<String>) -> ConnectError {
+fn problem(stage: DiagnosisStage, fault: Fault, saw: impl Into<String>) -> ConnectError {
     ConnectError { stage, fault, saw: saw.into() }
 }
 
-trait Stream: AsyncRead + AsyncWrite + Unpin + Send {}
-impl<T: AsyncRead + AsyncWrite + Unpin + Send> Stream for T {}
+trait AsyncStream: AsyncRead + AsyncWrite + Unpin + Send {}
+impl<T: AsyncRead + AsyncWrite + Unpin + Send> AsyncStream for T {}
 
 /// Verifies servers with the authorities that the client trusts.
-pub(super) struct Net {
+pub(super) struct DiagnosisClient {
     verifier: Arc<WebPkiServerVerifier>,
 }
 
-impl Net {
+impl DiagnosisClient {
     /// Takes the authorities that the client's machine trusts, as PEM.
     pub(super) fn new(authorities: &str) -> Result<Self, String> {
         let mut roots = RootCertStore::empty();
-        let read = Certificates::read(authorities.as_bytes()).map_err(|error| error.to_string())?;
+        let read = CertificateFile::read(authorities.as_bytes()).map_err(|error| error.to_string())?;
         // The system's collection contains some certificates that cannot be used. The others still can.
         roots.add_parsable_certificates(read.der.into_iter().map(CertificateDer::from));
         let provider = Arc::new(ring::default_provider());
@@ -65,9 +65,9 @@ impl Net {
     /// Requests a page and reads all of it.
     pub(super) async fn get(
         &self,
-        target: &Target,
-        way: &Way,
-        notes: &mut Notes,
+        target: &TargetUrl,
+        way: &ProxyChoice,
+        notes: &mut StageNotes,
     ) -> Result<Response<Bytes>, ConnectError> {
         let stream = self.connect(target, way, notes).await?;
         let request = Request::get(&target.path)
@@ -75,32 +75,34 @@ impl Net {
             .header(http::header::USER_AGENT, concat!("passquorum-spe-diagnose/", env!("CARGO_PKG_VERSION")))
             .header(http::header::ACCEPT, "text/html, */*")
             .body(Full::new(Bytes::new()))
-            .map_err(|error| problem(Stage::Page, Fault::UrlInvalid, error.to_string()))?;
+            .map_err(|error| problem(DiagnosisStage::Page, Fault::UrlInvalid, error.to_string()))?;
         match tokio::time::timeout(STEP_TIMEOUT, ask(stream, request)).await {
             Ok(Ok(answer)) => Ok(answer),
-            Ok(Err(error)) => Err(problem(Stage::Page, Fault::NoHttp, error.to_string())),
-            Err(_) => Err(problem(Stage::Page, Fault::NoHttp, "no answer in time")),
+            Ok(Err(error)) => Err(problem(DiagnosisStage::Page, Fault::NoHttp, error.to_string())),
+            Err(_) => Err(problem(DiagnosisStage::Page, Fault::NoHttp, "no answer in time")),
         }
     }
 
     async fn connect(
         &self,
-        target: &Target,
-        way: &Way,
-        notes: &mut Notes,
-    ) -> Result<Box<dyn Stream>, ConnectError> {
+        target: &TargetUrl,
+        way: &ProxyChoice,
+        notes: &mut StageNotes,
+    ) -> Result<Box<dyn AsyncStream>, ConnectError> {
         let tcp = match way {
-            Way::Direct => {
+            ProxyChoice::Direct => {
                 let at = resolve(&target.host, target.port)
                     .await
-                    .map_err(|why| problem(Stage::Name, Fault::NameUnresolved, why))?;
-                notes.push((Stage::Name, format!("{} has the address {}", target.host, listed(&at))));
-                let tcp =
-                    dial(&at).await.map_err(|why| problem(Stage::Connection, Fault::Unreachable, why))?;
-                notes.push((Stage::Connection, format!("port {} is open", target.port)));
+                    .map_err(|why| problem(DiagnosisStage::Name, Fault::NameUnresolved, why))?;
+                notes
+                    .push((DiagnosisStage::Name, format!("{} has the address {}", target.host, listed(&at))));
+                let tcp = dial(&at)
+                    .await
+                    .map_err(|why| problem(DiagnosisStage::Connection, Fault::Unreachable, why))?;
+                notes.push((DiagnosisStage::Connection, format!("port {} is open", target.port)));
                 tcp
             }
-            Way::Through(host, port) => tunnel(host, *port, target, notes).await?,
+            ProxyChoice::Proxy(host, port) => tunnel(host, *port, target, notes).await?,
         };
         if target.is_tls { Ok(Box::new(self.secure(tcp, target, notes).await?)) } else { Ok(Box::new(tcp)) }
     }
@@ -108,18 +110,19 @@ impl Net {
     async fn secure(
         &self,
         tcp: TcpStream,
-        target: &Target,
-        notes: &mut Notes,
+        target: &TargetUrl,
+        notes: &mut StageNotes,
     ) -> Result<tokio_rustls::client::TlsStream<TcpStream>, ConnectError> {
-        let failed = |fault, saw: String| problem(Stage::Certificate, fault, saw);
+        let failed = |fault, saw: String| problem(DiagnosisStage::Certificate, fault, saw);
         let name = ServerName::try_from(target.host.clone())
             .map_err(|error| failed(Fault::UrlInvalid, error.to_string()))?;
-        let witness = Arc::new(Witness { inner: Arc::clone(&self.verifier), shown: Mutex::default() });
+        let witness =
+            Arc::new(RecordingVerifier { inner: Arc::clone(&self.verifier), shown: Mutex::default() });
         let config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
             .with_safe_default_protocol_versions()
             .map_err(|error| failed(Fault::TlsFailed, error.to_string()))?
             .dangerous()
-            .with_custom_certificate_verifier(Arc::<Witness>::clone(&witness))
+            .with_custom_certificate_verifier(Arc::<RecordingVerifier>::clone(&witness))
             .with_no_client_auth();
         let connecting = TlsConnector::from(Arc::new(config)).connect(name, tcp);
         let outcome = match tokio::time::timeout(STEP_TIMEOUT, connecting).await {
@@ -129,7 +132,7 @@ impl Net {
         let shown = witness.describe();
         match outcome {
             Ok(stream) => {
-                notes.push((Stage::Certificate, shown));
+                notes.push((DiagnosisStage::Certificate, shown));
                 Ok(stream)
             }
             Err(error) => {
@@ -166,11 +169,12 @@ async fn dial(addresses: &[SocketAddr]) -> Result<TcpStream, String> {
 async fn tunnel(
     host: &str,
     port: u16,
-    target: &Target,
-    notes: &mut Notes,
+    target: &TargetUrl,
+    notes: &mut StageNotes,
 ) -> Result<TcpStream, ConnectError> {
-    let unreachable =
-        |why: String| problem(Stage::Proxy, Fault::ProxyUnreachable, format!("{host}:{port}: {why}"));
+    let unreachable = |why: String| {
+        problem(DiagnosisStage::Proxy, Fault::ProxyUnreachable, format!("{host}:{port}: {why}"))
+    };
     let at = resolve(host, port).await.map_err(unreachable)?;
     let mut tcp = dial(&at).await.map_err(unreachable)?;
     let to = target.authority();
@@ -180,9 +184,9 @@ async fn tunnel(
         Err(_) => return Err(unreachable("no answer in time".to_owned())),
     };
     if let Some((fault, saw)) = refusal(&answer, &format!("{host}:{port}"), &to) {
-        return Err(problem(Stage::Proxy, fault, saw));
+        return Err(problem(DiagnosisStage::Proxy, fault, saw));
     }
-    notes.push((Stage::Proxy, format!("{host}:{port} connects to {to} and resolves its name")));
+    notes.push((DiagnosisStage::Proxy, format!("{host}:{port} connects to {to} and resolves its name")));
     Ok(tcp)
 }
 
@@ -233,12 +237,12 @@ fn why_not(error: &io::Error) -> (Fault, String) {
 
 /// Verifies as any client does, and keeps the certificates, so that the report can describe refused ones too.
 #[derive(Debug)]
-struct Witness {
+struct RecordingVerifier {
     inner: Arc<WebPkiServerVerifier>,
     shown: Mutex<Vec<CertificateDer<'static>>>,
 }
 
-impl Witness {
+impl RecordingVerifier {
     fn describe(&self) -> String {
         let shown = self.shown.lock().unwrap_or_else(PoisonError::into_inner);
         let Some(Ok((_, first))) = shown.first().map(|der| X509Certificate::from_der(der)) else {
@@ -272,7 +276,7 @@ fn address(bytes: &[u8]) -> String {
         .map_or_else(|_| "?".to_owned(), |all| std::net::Ipv6Addr::from(all).to_string())
 }
 
-impl ServerCertVerifier for Witness {
+impl ServerCertVerifier for RecordingVerifier {
     fn verify_server_cert(
         &self,
         end_entity: &CertificateDer<'_>,

@@ -5,7 +5,7 @@ use std::fmt;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Stage {
+pub enum DiagnosisStage {
     Settings,
     /// Finding the domain controllers.
     Controllers,
@@ -112,8 +112,8 @@ impl Fault {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct Step {
-    pub stage: Stage,
+pub struct DiagnosisStep {
+    pub stage: DiagnosisStage,
     /// The URL or the object that it is about.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub about: Option<String>,
@@ -129,33 +129,40 @@ pub struct Step {
 pub struct DiagnosisReport {
     /// The URL of the page that a client reaches.
     pub url: Option<String>,
-    pub steps: Vec<Step>,
+    pub steps: Vec<DiagnosisStep>,
 }
 
 impl DiagnosisReport {
     fn add(
         &mut self,
-        stage: Stage,
+        stage: DiagnosisStage,
         about: Option<&str>,
         verdict: StepVerdict,
         saw: String,
         fault: Option<Fault>,
     ) {
         let remedy = fault.map(Fault::remedy);
-        self.steps.push(Step { stage, about: about.map(str::to_owned), verdict, saw, fault, remedy });
+        self.steps.push(DiagnosisStep {
+            stage,
+            about: about.map(str::to_owned),
+            verdict,
+            saw,
+            fault,
+            remedy,
+        });
     }
 
-    pub(super) fn good(&mut self, stage: Stage, about: Option<&str>, saw: impl Into<String>) {
+    pub(super) fn good(&mut self, stage: DiagnosisStage, about: Option<&str>, saw: impl Into<String>) {
         self.add(stage, about, StepVerdict::Good, saw.into(), None);
     }
 
-    pub(super) fn skipped(&mut self, stage: Stage, saw: impl Into<String>) {
+    pub(super) fn skipped(&mut self, stage: DiagnosisStage, saw: impl Into<String>) {
         self.add(stage, None, StepVerdict::Skipped, saw.into(), None);
     }
 
     pub(super) fn doubtful(
         &mut self,
-        stage: Stage,
+        stage: DiagnosisStage,
         about: Option<&str>,
         fault: Fault,
         saw: impl Into<String>,
@@ -163,7 +170,13 @@ impl DiagnosisReport {
         self.add(stage, about, StepVerdict::Doubtful, saw.into(), Some(fault));
     }
 
-    pub(super) fn wrong(&mut self, stage: Stage, about: Option<&str>, fault: Fault, saw: impl Into<String>) {
+    pub(super) fn wrong(
+        &mut self,
+        stage: DiagnosisStage,
+        about: Option<&str>,
+        fault: Fault,
+        saw: impl Into<String>,
+    ) {
         self.add(stage, about, StepVerdict::Wrong, saw.into(), Some(fault));
     }
 
@@ -184,7 +197,7 @@ impl DiagnosisReport {
     }
 }
 
-impl fmt::Display for Stage {
+impl fmt::Display for DiagnosisStage {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.pad(match self {
             Self::Settings => "settings",
@@ -204,7 +217,7 @@ impl fmt::Display for Stage {
     }
 }
 
-impl fmt::Display for Step {
+impl fmt::Display for DiagnosisStep {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let verdict = match self.verdict {
             StepVerdict::Good => "ok",
@@ -231,12 +244,12 @@ mod tests {
     #[test]
     fn the_result_depends_only_on_faults_with_the_verdict_wrong() {
         let mut report = DiagnosisReport { url: Some("https://a/".to_owned()), steps: Vec::new() };
-        report.good(Stage::Page, None, "ours");
-        report.doubtful(Stage::Points, Some("CN=x"), Fault::PointStale, "old");
+        report.good(DiagnosisStage::Page, None, "ours");
+        report.doubtful(DiagnosisStage::Points, Some("CN=x"), Fault::PointStale, "old");
         assert!(report.is_good() && !report.is_temporary());
-        report.wrong(Stage::Page, None, Fault::SiteNotReady, "503");
+        report.wrong(DiagnosisStage::Page, None, Fault::SiteNotReady, "503");
         assert!(!report.is_good() && report.is_temporary());
-        report.wrong(Stage::Name, None, Fault::NameUnresolved, "no such host");
+        report.wrong(DiagnosisStage::Name, None, Fault::NameUnresolved, "no such host");
         assert!(!report.is_good() && !report.is_temporary());
         let json = serde_json::to_value(&report).unwrap();
         assert_eq!(json["steps"][3]["fault"], Fault::NameUnresolved.code());

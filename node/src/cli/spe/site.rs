@@ -1,27 +1,27 @@
 //! Checks one URL: the connection, the redirects, the page at the end, and which nodes answer repeated requests.
 
-use super::connect::{ConnectError, Net, Notes};
+use super::connect::{ConnectError, DiagnosisClient, StageNotes};
 use super::proxy;
-use super::report::{DiagnosisReport, Fault, Stage};
+use super::report::{DiagnosisReport, DiagnosisStage, Fault};
 use bytes::Bytes;
 use http::{Response, StatusCode, header};
-use passquorum_client::proxy::Way;
+use passquorum_client::proxy::ProxyChoice;
 use passquorum_client::settings::ProxySettings;
-use passquorum_client::target::Target;
+use passquorum_client::target_url::TargetUrl;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// How many redirects a client follows.
-const HOPS: usize = 5;
+const MAX_REDIRECTS: usize = 5;
 /// The least number of repeated requests.
-const ROUNDS: usize = 6;
+const MIN_PROBES: usize = 6;
 /// The most, however many nodes serve the URL.
-const MOST_ROUNDS: usize = 24;
+const MAX_PROBES: usize = 24;
 /// A tag in the head of each of our pages, whatever name an organisation gives the product.
-const NODE: &str = "<meta name=\"passquorum-node\" content=\"";
+const NODE_META_TAG: &str = "<meta name=\"passquorum-node\" content=\"";
 /// The link to the task on our page. Its query describes the visitor's computer.
-const TASK: &str = "/start/forgot-password";
+const TASK_PATH: &str = "/start/forgot-password";
 /// The code on the load balancer's own page when no node answers.
-const NO_NODE: &str = "PQ-NO-NODE";
+const NO_NODE_CODE: &str = "PQ-NO-NODE";
 
 /// Follows a URL to the page and returns whether a client can use it. `nodes` are the nodes that should serve this
 /// URL.
@@ -29,16 +29,16 @@ pub(super) async fn walk(
     url: &str,
     settings: Option<&ProxySettings>,
     nodes: &BTreeSet<String>,
-    net: &Net,
+    net: &DiagnosisClient,
     report: &mut DiagnosisReport,
 ) -> bool {
-    let Some(target) = Target::parse(url) else {
-        report.wrong(Stage::Choice, Some(url), Fault::UrlInvalid, "it is not the URL of a web site");
+    let Some(target) = TargetUrl::parse(url) else {
+        report.wrong(DiagnosisStage::Choice, Some(url), Fault::UrlInvalid, "it is not the URL of a web site");
         return false;
     };
     if !target.is_tls {
         report.doubtful(
-            Stage::Choice,
+            DiagnosisStage::Choice,
             Some(url),
             Fault::UrlInClear,
             "what users type there can be read on the network",
@@ -68,15 +68,15 @@ pub(super) async fn walk(
 
 /// Follows redirects to a page.
 async fn arrive(
-    target: &Target,
-    way: &Way,
-    net: &Net,
+    target: &TargetUrl,
+    way: &ProxyChoice,
+    net: &DiagnosisClient,
     report: &mut DiagnosisReport,
-) -> Result<(Response<Bytes>, Target), ConnectError> {
+) -> Result<(Response<Bytes>, TargetUrl), ConnectError> {
     let mut at = target.clone();
-    for hop in 0..=HOPS {
+    for hop in 0..=MAX_REDIRECTS {
         let about = at.to_string();
-        let mut notes = Notes::new();
+        let mut notes = StageNotes::new();
         let answer = net.get(&at, way, &mut notes).await;
         // Later hops use the same connection, so their notes would repeat.
         if hop == 0 || answer.is_err() {
@@ -90,7 +90,7 @@ async fn arrive(
         }
         let location = answer.headers().get(header::LOCATION).and_then(|value| value.to_str().ok());
         let next = location.and_then(|location| resolve_redirect(&at, location));
-        let problem = |fault, saw| ConnectError { stage: Stage::Redirects, fault, saw };
+        let problem = |fault, saw| ConnectError { stage: DiagnosisStage::Redirects, fault, saw };
         let Some(next) = next else {
             return Err(problem(
                 Fault::RedirectElsewhere,
@@ -100,47 +100,47 @@ async fn arrive(
         if !at.is_same_host(&next) {
             return Err(problem(Fault::RedirectElsewhere, format!("{} leads to {next}", answer.status())));
         }
-        report.good(Stage::Redirects, Some(&about), format!("{} leads to {next}", answer.status()));
+        report.good(DiagnosisStage::Redirects, Some(&about), format!("{} leads to {next}", answer.status()));
         at = next;
     }
-    let saw = format!("more than {HOPS} redirects");
-    Err(ConnectError { stage: Stage::Redirects, fault: Fault::RedirectLoop, saw })
+    let saw = format!("more than {MAX_REDIRECTS} redirects");
+    Err(ConnectError { stage: DiagnosisStage::Redirects, fault: Fault::RedirectLoop, saw })
 }
 
 /// What kind of page was found.
-enum Kind {
+enum PageKind {
     /// Our page, from the node with this id.
-    Ours {
+    Passquorum {
         node: String,
         offers: bool,
     },
     /// Our page or the load balancer's, saying that it cannot serve.
-    NotNow(Fault, String),
-    Stranger(String),
+    Unavailable(Fault, String),
+    Other(String),
 }
 
-fn kind(page: &Response<Bytes>) -> Kind {
+fn kind(page: &Response<Bytes>) -> PageKind {
     let text = String::from_utf8_lossy(page.body());
-    if text.contains(NO_NODE) {
-        return Kind::NotNow(
+    if text.contains(NO_NODE_CODE) {
+        return PageKind::Unavailable(
             Fault::NoNodeBehind,
             format!("{}: the load balancer reaches no node", page.status()),
         );
     }
-    if !text.contains(NODE) {
+    if !text.contains(NODE_META_TAG) {
         let title = between(&text, "<title>", "</title>").unwrap_or("no title");
-        return Kind::Stranger(format!("{} {:?}: not a page of this product", page.status(), title.trim()));
+        return PageKind::Other(format!("{} {:?}: not a page of this product", page.status(), title.trim()));
     }
     if page.status() != StatusCode::OK {
         let code = between(&text, "<code>", "</code>").unwrap_or("no code");
-        return Kind::NotNow(Fault::SiteNotReady, format!("{} with {code}", page.status()));
+        return PageKind::Unavailable(Fault::SiteNotReady, format!("{} with {code}", page.status()));
     }
-    let node = between(&text, NODE, "\"").unwrap_or("?").to_owned();
-    Kind::Ours { node, offers: offers(&text) }
+    let node = between(&text, NODE_META_TAG, "\"").unwrap_or("?").to_owned();
+    PageKind::Passquorum { node, offers: offers(&text) }
 }
 
 fn offers(text: &str) -> bool {
-    text.split(TASK).skip(1).any(|behind| behind.starts_with(['"', '?']))
+    text.split(TASK_PATH).skip(1).any(|behind| behind.starts_with(['"', '?']))
 }
 
 fn between<'t>(text: &'t str, before: &str, after: &str) -> Option<&'t str> {
@@ -149,23 +149,27 @@ fn between<'t>(text: &'t str, before: &str, after: &str) -> Option<&'t str> {
 
 async fn judge(
     page: &Response<Bytes>,
-    at: &Target,
-    way: &Way,
+    at: &TargetUrl,
+    way: &ProxyChoice,
     nodes: &BTreeSet<String>,
-    net: &Net,
+    net: &DiagnosisClient,
     report: &mut DiagnosisReport,
 ) -> bool {
     let url = at.to_string();
     let about = Some(url.as_str());
     match kind(page) {
-        Kind::NotNow(fault, saw) => report.wrong(Stage::Page, about, fault, saw),
-        Kind::Stranger(saw) => report.wrong(Stage::Page, about, Fault::Stranger, saw),
-        Kind::Ours { offers: false, node } => {
+        PageKind::Unavailable(fault, saw) => report.wrong(DiagnosisStage::Page, about, fault, saw),
+        PageKind::Other(saw) => report.wrong(DiagnosisStage::Page, about, Fault::Stranger, saw),
+        PageKind::Passquorum { offers: false, node } => {
             let saw = format!("the page of node {node} does not offer Forgot My Password");
-            report.wrong(Stage::Page, about, Fault::TaskMissing, saw);
+            report.wrong(DiagnosisStage::Page, about, Fault::TaskMissing, saw);
         }
-        Kind::Ours { offers: true, node } => {
-            report.good(Stage::Page, about, format!("the page of node {node} offers Forgot My Password"));
+        PageKind::Passquorum { offers: true, node } => {
+            report.good(
+                DiagnosisStage::Page,
+                about,
+                format!("the page of node {node} offers Forgot My Password"),
+            );
             ask_again(page, at, way, nodes, net, report).await;
             report.url = Some(url);
             return true;
@@ -177,25 +181,25 @@ async fn judge(
 /// Repeats the request, each time over a new connection, to see which nodes answer at this URL.
 async fn ask_again(
     first: &Response<Bytes>,
-    at: &Target,
-    way: &Way,
+    at: &TargetUrl,
+    way: &ProxyChoice,
     nodes: &BTreeSet<String>,
-    net: &Net,
+    net: &DiagnosisClient,
     report: &mut DiagnosisReport,
 ) {
     let url = at.to_string();
     let about = Some(url.as_str());
     let mut answered: BTreeMap<String, usize> = BTreeMap::new();
     let mut failed = Vec::new();
-    let rounds = nodes.len().saturating_mul(2).clamp(ROUNDS, MOST_ROUNDS);
+    let rounds = nodes.len().saturating_mul(2).clamp(MIN_PROBES, MAX_PROBES);
     for _ in 0..rounds {
-        match net.get(at, way, &mut Notes::new()).await {
+        match net.get(at, way, &mut StageNotes::new()).await {
             Ok(page) => match kind(&page) {
-                Kind::Ours { node, .. } => {
+                PageKind::Passquorum { node, .. } => {
                     let count = answered.entry(node).or_default();
                     *count = count.saturating_add(1);
                 }
-                Kind::NotNow(_, saw) | Kind::Stranger(saw) => failed.push(saw),
+                PageKind::Unavailable(_, saw) | PageKind::Other(saw) => failed.push(saw),
             },
             Err(problem) => failed.push(problem.saw),
         }
@@ -214,28 +218,33 @@ async fn ask_again(
     });
     if let Some(why) = failed.first() {
         let count = failed.len();
-        report.wrong(Stage::Balancer, about, Fault::Uneven, format!("{saw}; {count} requests failed: {why}"));
+        report.wrong(
+            DiagnosisStage::Balancer,
+            about,
+            Fault::Uneven,
+            format!("{saw}; {count} requests failed: {why}"),
+        );
         return;
     }
     let missing: Vec<_> =
         nodes.iter().filter(|node| !answered.contains_key(*node)).map(String::as_str).collect();
     if missing.is_empty() {
-        report.good(Stage::Balancer, about, saw);
+        report.good(DiagnosisStage::Balancer, about, saw);
     } else if answered.len() > 1 || nodes.len() > 1 {
         let saw = format!(
             "{saw}; according to a service connection point, node {} also serves this URL",
             missing.join(", ")
         );
-        report.wrong(Stage::Balancer, about, Fault::NodeMissing, saw);
+        report.wrong(DiagnosisStage::Balancer, about, Fault::NodeMissing, saw);
     } else {
         let saw = format!("{saw}; the service connection point names node {}", missing.join(", "));
-        report.doubtful(Stage::Balancer, about, Fault::NodeMissing, saw);
+        report.doubtful(DiagnosisStage::Balancer, about, Fault::NodeMissing, saw);
     }
 }
 
 /// Resolves a `Location` header as the client's browser does.
-fn resolve_redirect(base: &Target, location: &str) -> Option<Target> {
-    Target::parse(url::Url::parse(&base.to_string()).ok()?.join(location).ok()?.as_str())
+fn resolve_redirect(base: &TargetUrl, location: &str) -> Option<TargetUrl> {
+    TargetUrl::parse(url::Url::parse(&base.to_string()).ok()?.join(location).ok()?.as_str())
 }
 
 #[cfg(test)]
@@ -244,7 +253,7 @@ mod tests {
 
     #[test]
     fn a_redirect_is_resolved_against_its_page() {
-        let base = Target::parse("https://pw.example/PMUser/?x=1").unwrap();
+        let base = TargetUrl::parse("https://pw.example/PMUser/?x=1").unwrap();
         let resolve = |location| resolve_redirect(&base, location).map(|target| target.to_string());
         assert_eq!(resolve("/logon-old/#top").unwrap(), "https://pw.example:443/logon-old/");
         assert_eq!(resolve("Login.aspx").unwrap(), "https://pw.example:443/PMUser/Login.aspx");

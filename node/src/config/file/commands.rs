@@ -1,20 +1,20 @@
 //! Reads and writes `[commands]` of `node.toml`: the programs that custom activities may run on this host, each with
 //! a name and its arguments.
 
-use super::{Reader, path};
+use super::{ConfigReader, path};
 use crate::config::AllowedCommand;
 use passquorum_domain::policy::workflow::Identifier;
 use std::collections::BTreeMap;
 use toml::Value;
 
-const SECTION: &str = "commands.";
+const KEY_PREFIX: &str = "commands.";
 
-impl Reader {
+impl ConfigReader {
     pub(super) fn commands(&mut self) -> BTreeMap<Identifier, AllowedCommand> {
-        let keys: Vec<_> = self.values.keys().filter(|key| key.starts_with(SECTION)).cloned().collect();
+        let keys: Vec<_> = self.values.keys().filter(|key| key.starts_with(KEY_PREFIX)).cloned().collect();
         let mut commands = BTreeMap::new();
         for key in keys {
-            let name = key.trim_start_matches(SECTION).parse::<Identifier>();
+            let name = key.trim_start_matches(KEY_PREFIX).parse::<Identifier>();
             if let Err(problem) = &name {
                 self.problem(&key, problem.to_string());
             }
@@ -64,7 +64,7 @@ mod tests {
     #[test]
     fn a_command_has_a_name_and_a_whole_path() {
         let problems = |text: &str| {
-            let mut reader = Reader::new(format!("[commands]\n{text}").parse().unwrap());
+            let mut reader = ConfigReader::new(format!("[commands]\n{text}").parse().unwrap());
             let commands = reader.commands();
             (commands.len(), reader.finish().len())
         };

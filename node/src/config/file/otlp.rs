@@ -1,15 +1,15 @@
 //! Reads and writes `[otlp]` of `node.toml`: the collector that also receives the log and traces.
 
-use super::{Reader, from_text, path};
-use crate::config::{CollectorUrl, OtlpSettings, Signals};
+use super::{ConfigReader, from_text, path};
+use crate::config::{CollectorUrl, OtlpSettings, OtlpSignals};
 use toml::Value;
 
-const SECTION: &str = "otlp.";
-const WHAT: &str = "use logs, traces or both";
+const KEY_PREFIX: &str = "otlp.";
+const SIGNALS_HINT: &str = "use logs, traces or both";
 
-impl Reader {
+impl ConfigReader {
     pub(super) fn otlp(&mut self) -> Option<OtlpSettings> {
-        let is_there = self.values.keys().any(|key| key.starts_with(SECTION));
+        let is_there = self.values.keys().any(|key| key.starts_with(KEY_PREFIX));
         let is_plain_http = self
             .values
             .get("otlp.endpoint")
@@ -22,11 +22,11 @@ impl Reader {
         }
         let headers = self.optional("otlp.headers", path);
         let listed = self.list("otlp.send", |text| match text {
-            "logs" => Ok(Signals { logs: true, traces: false }),
-            "traces" => Ok(Signals { logs: false, traces: true }),
-            _ => Err(WHAT.to_owned()),
+            "logs" => Ok(OtlpSignals { logs: true, traces: false }),
+            "traces" => Ok(OtlpSignals { logs: false, traces: true }),
+            _ => Err(SIGNALS_HINT.to_owned()),
         });
-        let both = |one: Signals, other: Signals| Signals {
+        let both = |one: OtlpSignals, other: OtlpSignals| OtlpSignals {
             logs: one.logs || other.logs,
             traces: one.traces || other.traces,
         };
@@ -34,9 +34,9 @@ impl Reader {
             Some(send) => send,
             None => {
                 if named && !self.problems.iter().any(|problem| problem.key == "otlp.send") {
-                    self.problem("otlp.send", WHAT.to_owned());
+                    self.problem("otlp.send", SIGNALS_HINT.to_owned());
                 }
-                Signals::default()
+                OtlpSignals::default()
             }
         };
         if !is_there {
@@ -62,7 +62,7 @@ pub(super) fn render(settings: &OtlpSettings, line: &mut impl FnMut(&str, String
             line(key, text(&file.to_string_lossy()));
         }
     }
-    let Signals { logs, traces } = settings.send;
+    let OtlpSignals { logs, traces } = settings.send;
     let named = [("logs", logs), ("traces", traces)].into_iter().filter(|(_, sent)| *sent);
     let named: Vec<_> = named.map(|(name, _)| text(name)).collect();
     line("send", format!("[{}]", named.join(", ")));
@@ -74,7 +74,7 @@ pub(super) fn full() -> OtlpSettings {
         endpoint: "https://collector.example:4318/otlp".parse().unwrap(),
         ca: Some("/ca.pem".into()),
         headers: Some("/headers".into()),
-        send: Signals { logs: false, traces: true },
+        send: OtlpSignals { logs: false, traces: true },
     }
 }
 
@@ -84,7 +84,7 @@ mod tests {
 
     /// The settings of a section, or the keys with problems.
     fn read(text: &str) -> Result<Option<OtlpSettings>, Vec<String>> {
-        let mut reader = Reader::new(text.parse().unwrap());
+        let mut reader = ConfigReader::new(text.parse().unwrap());
         let settings = reader.otlp();
         let problems = reader.finish();
         if problems.is_empty() {
@@ -98,7 +98,7 @@ mod tests {
     fn nothing_is_sent_unless_a_collector_is_named_and_then_both() {
         assert_eq!(read(""), Ok(None));
         let settings = read("[otlp]\nendpoint = 'http://collector:4318'").unwrap().unwrap();
-        assert_eq!(settings.send, Signals { logs: true, traces: true });
+        assert_eq!(settings.send, OtlpSignals { logs: true, traces: true });
         assert_eq!((settings.ca, settings.headers), (None, None));
     }
 

@@ -1,9 +1,9 @@
 //! The section `[proxy]` of `node.toml`.
 
-use super::{Reader, from_text, path};
+use super::{ConfigReader, from_text, path};
 use crate::config::{HostPort, OutgoingProxy, ProxyAccount};
 
-impl Reader {
+impl ConfigReader {
     pub(super) fn proxy(&mut self) -> Option<OutgoingProxy> {
         let user = self.optional("proxy.user", |user| match user.contains(':') {
             true => Err("basic authentication allows no colon in a name".to_owned()),

@@ -28,7 +28,7 @@ fn full() -> NodeConfig {
     });
     config.site_locales = Some("/locales".into());
     config.breached_passwords = Some("/breached".into());
-    config.site_connections = SiteConnections { in_all: 100, per_source: 10 };
+    config.site_connections = SiteConnectionLimits { in_all: 100, per_source: 10 };
     config.engine = "Sled".parse().ok();
     config.drain = Duration::from_secs(5);
     config.voters = VoterPolicy {
@@ -58,7 +58,7 @@ fn settings_read_back_as_they_were_written() {
 #[test]
 fn every_setting_stands_on_the_page_about_them() {
     const PAGE: &str = include_str!("../../../../docs/configuration.md");
-    let settings = Reader::new(render(&full()).parse().unwrap()).values.into_keys();
+    let settings = ConfigReader::new(render(&full()).parse().unwrap()).values.into_keys();
     let named = settings.filter(|key| !key.starts_with("commands."));
     let missing: Vec<_> = named.filter(|key| !PAGE.contains(&format!("`{key}`"))).collect();
     assert!(missing.is_empty(), "{missing:?}");

@@ -17,7 +17,7 @@ fn sealed() -> impl Strategy<Value = Sealed> {
     any::<[u8; 4]>().prop_map(|bytes| Sealed(Blob::from(&bytes[..])))
 }
 
-fn radius() -> impl Strategy<Value = Radius> {
+fn radius() -> impl Strategy<Value = RadiusSettings> {
     let servers = btree_map("[a-z]{1,8}\\.example:1812", (sealed(), 1_000_u64..=45_000, any::<bool>()), 1..3);
     (text(), text(), servers).prop_map(|(label, nas_identifier, servers)| {
         let server = |(address, (secret, timeout, accept_unsigned)): (String, _)| RadiusServer {
@@ -29,18 +29,24 @@ fn radius() -> impl Strategy<Value = Radius> {
         };
         let servers = servers.into_iter().map(server).collect();
         let fixed_passcode = (label.len() % 2 == 0).then(|| "push".to_owned());
-        Radius { label, fixed_passcode, user_attribute: "mail".parse().unwrap(), nas_identifier, servers }
+        RadiusSettings {
+            label,
+            fixed_passcode,
+            user_attribute: "mail".parse().unwrap(),
+            nas_identifier,
+            servers,
+        }
     })
 }
 
-fn providers() -> impl Strategy<Value = Vec<Provider>> {
+fn providers() -> impl Strategy<Value = Vec<MessageProvider>> {
     let template = prop::sample::select(ProviderTemplate::ALL.to_vec());
     let one = (template, text(), sealed(), proptest::option::of(1_u16..99), 1_000_u64..=20_000);
     btree_map("[a-z][a-z0-9_]{0,6}", one, 0..3).prop_map(|all| {
         let provider = |(name, (template, label, password, country_code, timeout)): (
             String,
             (ProviderTemplate, _, _, _, _),
-        )| Provider {
+        )| MessageProvider {
             label,
             user: "account".to_owned(),
             sender_id: "Example".to_owned(),
@@ -54,13 +60,13 @@ fn providers() -> impl Strategy<Value = Vec<Provider>> {
     })
 }
 
-fn issuer(label: String, secret: Option<Sealed>, groups: &[RoleScope]) -> Issuer {
+fn issuer(label: String, secret: Option<Sealed>, groups: &[RoleScope]) -> OidcIssuer {
     let claimed = |scope: &RoleScope| ClaimedGroup {
         value: label.clone(),
         connection: scope.connection,
         group: scope.group.clone(),
     };
-    Issuer {
+    OidcIssuer {
         groups: groups.iter().map(claimed).collect(),
         groups_claim: groups.first().map(|_| "groups".to_owned()),
         assurance_claim: if groups.is_empty() { AssuranceClaim::Acr } else { AssuranceClaim::Acrs },
@@ -99,9 +105,10 @@ fn use_factors(
             }
             let Activity::AuthenticationMethods(methods) = activity else { continue };
             methods.offered.extend(settings.available().into_iter().map(AuthenticationMethod::Factor));
-            methods.needs = Requirement { strong: 1, ..Requirement::any(2) };
-            let needs = Requirement { strong: 2, phishing_resistant: true, ..Requirement::any(3) };
-            methods.privileged = has_privileged.then(|| Privileged { groups: groups.to_vec(), needs });
+            methods.needs = ProofRequirement { strong: 1, ..ProofRequirement::any(2) };
+            let needs = ProofRequirement { strong: 2, phishing_resistant: true, ..ProofRequirement::any(3) };
+            methods.privileged =
+                has_privileged.then(|| PrivilegedRequirement { groups: groups.to_vec(), needs });
             methods.questions_fade = questions_fade;
         }
         let proof = Activity::AuthenticateWithFactor(FactorAuthentication { factor: Factor::Passkey });

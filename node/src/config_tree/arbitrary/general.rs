@@ -3,9 +3,9 @@
 use super::{text, uuid};
 use passquorum_domain::config::languages::LanguageSettings;
 use passquorum_domain::config::schedule::{Schedule, TaskKind};
-use passquorum_domain::config::{Accent, Logo, Looks};
-use passquorum_domain::mail::{
-    MailLogin, MailSecurity, MailServer, MailSettings, MailTemplate, MailText, OauthClient,
+use passquorum_domain::config::{AccentColours, Branding, Logo};
+use passquorum_domain::email::{
+    EmailSettings, EmailTemplate, EmailText, OauthClient, SmtpLogin, SmtpSecurity, SmtpServer,
 };
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::WebhookId;
@@ -16,10 +16,10 @@ use proptest::collection::{btree_map, btree_set, vec};
 use proptest::prelude::*;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) fn mail() -> impl Strategy<Value = MailSettings> {
-    let security = prop_oneof![Just(MailSecurity::Starttls), Just(MailSecurity::Tls)];
+pub(super) fn mail() -> impl Strategy<Value = EmailSettings> {
+    let security = prop_oneof![Just(SmtpSecurity::Starttls), Just(SmtpSecurity::Tls)];
     let login = proptest::option::of(("[a-z]{1,8}", any::<[u8; 4]>(), any::<bool>())).prop_map(|login| {
-        login.map(|(user, password, is_oauth)| MailLogin {
+        login.map(|(user, password, is_oauth)| SmtpLogin {
             user,
             password: Sealed(Blob::from(&password[..])),
             oauth: is_oauth.then(|| OauthClient {
@@ -31,26 +31,26 @@ pub(super) fn mail() -> impl Strategy<Value = MailSettings> {
     });
     let authorities = prop_oneof![Just(String::new()), Just("-----BEGIN CERTIFICATE-----\nx\n".to_owned())];
     let server = ("[a-z]{1,8}\\.example", 1_u16..=65535, security, authorities, login).prop_map(
-        |(host, port, security, authorities, login)| MailServer { host, port, security, authorities, login },
+        |(host, port, security, authorities, login)| SmtpServer { host, port, security, authorities, login },
     );
     let language = || "[a-z]{2}(-[a-z]{2})?".prop_map(|tag| tag.parse().unwrap());
     let address = || "[a-z]{1,8}@[a-z]{1,8}\\.example".prop_map(|address| address.parse().unwrap());
-    let template = (0..MailTemplate::ALL.len()).prop_map(|index| MailTemplate::ALL[index]);
+    let template = (0..EmailTemplate::ALL.len()).prop_map(|index| EmailTemplate::ALL[index]);
     let mail_text = (template, language(), text(), "[a-zäöü .\n]{1,40}x")
-        .prop_map(|(template, language, subject, body)| MailText { template, language, subject, body });
+        .prop_map(|(template, language, subject, body)| EmailText { template, language, subject, body });
     (vec(server, 1..3), address(), text(), vec(address(), 0..3), language(), vec(mail_text, 0..3)).prop_map(
         |(mut servers, sender, sender_name, administrators, language, texts)| {
             // One account at one host has one password.
             let mut seen = BTreeSet::new();
             servers.retain(|server| seen.insert(server.host.clone()));
-            MailSettings { servers, sender, sender_name, administrators, language, texts }
+            EmailSettings { servers, sender, sender_name, administrators, language, texts }
         },
     )
 }
 
-pub(super) fn looks() -> impl Strategy<Value = Looks> {
+pub(super) fn looks() -> impl Strategy<Value = Branding> {
     let line = || prop_oneof![Just(String::new()), text()];
-    let accent = (prop::bool::ANY, prop::bool::ANY).prop_map(|(light, dark)| Accent {
+    let accent = (prop::bool::ANY, prop::bool::ANY).prop_map(|(light, dark)| AccentColours {
         light: light.then(|| "#7a1f5c".parse().unwrap()),
         dark: dark.then(|| "#ffb3e0".parse().unwrap()),
     });
@@ -58,7 +58,7 @@ pub(super) fn looks() -> impl Strategy<Value = Looks> {
         .prop_map(|rest| rest.map(|rest| Logo::from([&b"\xff\xd8\xff"[..], &rest].concat())));
     let help = prop_oneof![Just(String::new()), Just("https://help.corp.example/".to_owned())];
     (line(), logo, accent, help, line(), line()).prop_map(|(product, logo, accent, help, phone, footer)| {
-        Looks {
+        Branding {
             product,
             dark_logo: logo.clone().filter(|_| phone.is_empty()),
             logo,

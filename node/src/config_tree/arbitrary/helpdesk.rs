@@ -3,7 +3,7 @@
 use super::{custom, text, texts, uuid};
 use passquorum_domain::policy::helpdesk::{
     CallerCheck, CallerQuestions, CallerVerification, HelpdeskPolicy, HelpdeskTask, HelpdeskWorkflow,
-    MustChange, TaskOrder,
+    MustChangeMode, TaskOrder,
 };
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::time::Span;
@@ -29,7 +29,7 @@ fn workflow() -> impl Strategy<Value = HelpdeskWorkflow> {
 }
 
 pub(super) fn helpdesk() -> impl Strategy<Value = HelpdeskPolicy> {
-    let must_change = prop_oneof![Just(MustChange::Always), Just(MustChange::OperatorChooses)];
+    let must_change = prop_oneof![Just(MustChangeMode::Always), Just(MustChangeMode::OperatorChooses)];
     let verification = proptest::option::of((60_000_u64..=3_600_000).prop_map(Span));
     let from = prop::sample::select(vec![
         CallerQuestions::Mandatory,

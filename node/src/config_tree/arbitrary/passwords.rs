@@ -6,15 +6,15 @@ use passquorum_domain::config::passwords::PasswordSettings;
 use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::policy::password_policy::*;
 use passquorum_domain::policy::password_rules::{
-    BreachedRule, ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule, RepetitionRule,
-    SequenceRule, SymmetryRule, UserProperty,
+    BreachedRule, ComplexityRule, LegacyDictionaryRule, LegacyPropertiesRule, LengthRule, PasswordRule,
+    RepetitionRule, SequenceRule, SymmetryRule, UserProperty,
 };
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_rules::corpus::Corpus;
-use passquorum_rules::rule::{AgeRule, LongerAge, Rule};
+use passquorum_rules::rule::{AgeByLength, AgeRule, Rule};
 use proptest::collection::{btree_set, vec};
 use proptest::prelude::*;
 use serde_json::json;
@@ -22,7 +22,7 @@ use serde_json::json;
 /// These configurations, half of them with a password policy.
 pub(super) fn added_to(config: BoxedStrategy<RealmConfig>) -> impl Strategy<Value = RealmConfig> {
     let Corpus { lists, groups, .. } = Corpus::read().unwrap();
-    let by_length = vec![LongerAge { length: 16, days: 365 }];
+    let by_length = vec![AgeByLength { length: 16, days: 365 }];
     let age = Rule::Age(AgeRule { least_days: None, most_days: Some(90), by_length });
     let all: Vec<_> = groups.into_iter().flat_map(|group| group.rules).chain([age]).collect();
     let mode = prop::sample::select(vec![PolicyMode::Off, PolicyMode::Shadow, PolicyMode::On]);
@@ -106,10 +106,11 @@ pub(super) fn rule() -> impl Strategy<Value = PasswordRule> {
         (proptest::option::of(1_u32..9), proptest::option::of(1_u32..9)).prop_map(|(ends, part)| {
             PasswordRule::Symmetry(SymmetryRule { refuse_whole: true, ends, part, case_sensitive: false })
         }),
-        (btree_set("[a-zA-Zäöü\"']{3,9}", 1..4), any::<bool>())
-            .prop_map(|(words, anywhere)| { PasswordRule::Dictionary(DictionaryRule { words, anywhere }) }),
+        (btree_set("[a-zA-Zäöü\"']{3,9}", 1..4), any::<bool>()).prop_map(|(words, anywhere)| {
+            PasswordRule::Dictionary(LegacyDictionaryRule { words, anywhere })
+        }),
         (btree_set(prop::sample::select(UserProperty::ALL.to_vec()), 1..4), 1_u32..9).prop_map(
-            |(properties, shortest)| PasswordRule::Properties(PropertiesRule { properties, shortest })
+            |(properties, shortest)| PasswordRule::Properties(LegacyPropertiesRule { properties, shortest })
         ),
         Just(PasswordRule::Breached(BreachedRule {})),
     ]

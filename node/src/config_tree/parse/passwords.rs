@@ -1,17 +1,17 @@
 //! Reads `passwords.toml`, and gives each SCIM service the token that the realm keeps for it.
 
-use super::Reader;
+use super::TreeParser;
 use crate::config_tree::{PASSWORDS_FILE, notation};
 use passquorum_domain::config::passwords::PasswordSettings;
 
-impl Reader<'_> {
+impl TreeParser<'_> {
     /// The settings for passwords; nothing when they cannot be read.
     pub(super) fn passwords(&mut self) -> Option<Box<PasswordSettings>> {
         if !self.tree.0.contains_key(PASSWORDS_FILE) {
             return Some(Box::default());
         }
         let mut passwords: Box<PasswordSettings> =
-            self.noted(PASSWORDS_FILE, "it is there", &notation::PASSWORDS)?;
+            self.noted(PASSWORDS_FILE, "it is there", &notation::PASSWORDS_NOTATION)?;
         for (index, system) in passwords.connected_systems.iter_mut().enumerate() {
             let Some(scim) = system.scim_mut() else { continue };
             if let Some(token) = scim.kept_token(&self.present.general.passwords.connected_systems) {

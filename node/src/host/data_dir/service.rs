@@ -6,9 +6,9 @@
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 
-const UNIT: &str = "passquorum.service";
+const UNIT_NAME: &str = "passquorum.service";
 /// Where systemd looks for units. The first match counts (systemd.unit(5)).
-const UNITS: [&str; 4] =
+const UNIT_DIRS: [&str; 4] =
     ["etc/systemd/system", "run/systemd/system", "usr/lib/systemd/system", "lib/systemd/system"];
 
 /// The command that starts the node of a directory. If possible, the node then also starts with its host.
@@ -21,7 +21,8 @@ pub(super) fn start_command(root: &Path, dir: &Path) -> String {
 }
 
 fn is_run_by_service(root: &Path, dir: &Path) -> bool {
-    let unit = UNITS.iter().find_map(|units| std::fs::read_to_string(root.join(units).join(UNIT)).ok());
+    let unit =
+        UNIT_DIRS.iter().find_map(|units| std::fs::read_to_string(root.join(units).join(UNIT_NAME)).ok());
     let Some((unit, owner)) = unit.zip(dir.metadata().ok().map(|found| found.uid())) else { return false };
     let setting =
         |name: &str| unit.lines().find_map(|line| line.trim().strip_prefix(name)?.strip_prefix('='));
@@ -74,7 +75,7 @@ mod tests {
         let shipped = include_str!("../../../../ops/systemd/passquorum.service");
         let unit = shipped.replace("--dir /var/lib/passquorum", &format!("--dir {}", data.display()));
         assert_ne!(unit, shipped);
-        std::fs::write(root.path().join("lib/systemd/system").join(UNIT), unit).unwrap();
+        std::fs::write(root.path().join("lib/systemd/system").join(UNIT_NAME), unit).unwrap();
         let owner = data.metadata().unwrap().uid();
         let users = |user: u32| format!("passquorum:x:{user}:1::/:/usr/sbin/nologin\n");
         std::fs::write(root.path().join("etc/passwd"), users(owner + 1)).unwrap();

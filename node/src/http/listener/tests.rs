@@ -2,16 +2,16 @@
 
 use super::*;
 use crate::config::SiteCertificate;
-use crate::config::SiteConnections;
+use crate::config::SiteConnectionLimits;
 use crate::host::env::SystemClock;
 use crate::host::secret_file;
-use crate::host::stop;
-use crate::keys::authority::{Authority, NewAuthority, Validity, signing_request};
+use crate::host::shutdown;
+use crate::keys::ca::{CertificateAuthority, NewCa, ValidityPeriod, signing_request};
 use crate::keys::site_tls::{JOIN_SERVER_NAME, SiteTls};
 use axum::Extension;
 use axum::routing::get;
-use passquorum_domain::rate_limit::{Limit, Refusals};
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::rate_limit::{LimitKind, RefusalCounters};
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::{NodeId, RealmId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_raft::PeerIdentity;
@@ -36,14 +36,15 @@ fn issue(hosts: &[&str]) -> Issued {
     let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap();
     let now = Timestamp(u64::try_from(since.as_millis()).unwrap());
     let realm = RealmId(uuid::Uuid::from_u128(1));
-    let new = NewAuthority::create(realm, now).unwrap();
-    let authority = Authority::open(&new.certificate, &new.key).unwrap();
+    let new = NewCa::create(realm, now).unwrap();
+    let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
     let key = rcgen::KeyPair::generate().unwrap();
-    let identity = PeerIdentity { realm, epoch: 1, node: NodeId(1), role: Role::Voter };
+    let identity = PeerIdentity { realm, epoch: 1, node: NodeId(1), role: NodeRole::Voter };
     let hosts: Vec<String> = hosts.iter().map(|host| (*host).to_owned()).collect();
     let csr = signing_request(&key).unwrap();
-    let chain =
-        authority.sign(&csr, &identity, &hosts, [1; 16], Validity::lasting(now, Span::hours(24))).unwrap();
+    let chain = authority
+        .sign(&csr, &identity, &hosts, [1; 16], ValidityPeriod::lasting(now, Span::hours(24)))
+        .unwrap();
     Issued { chain, key: key.serialize_pem(), authority: new.certificate }
 }
 
@@ -51,8 +52,12 @@ fn tls(config: Arc<rustls::ServerConfig>) -> PortProtocol {
     PortProtocol::Tls { config, proxy_protocol_from: [IpAddr::from(BALANCER).into()].into() }
 }
 
-fn limiter(most: SiteConnections) -> ConnectionLimiter {
-    ConnectionLimiter::new(most, vec![IpAddr::from(TRUSTED).into()], Refusals::new(Arc::new(SystemClock)))
+fn limiter(most: SiteConnectionLimits) -> ConnectionLimiter {
+    ConnectionLimiter::new(
+        most,
+        vec![IpAddr::from(TRUSTED).into()],
+        RefusalCounters::new(Arc::new(SystemClock)),
+    )
 }
 
 /// The answer to `GET /` for a client that trusts one authority, or `None` if the handshake fails.
@@ -93,8 +98,8 @@ async fn browsers_get_the_site_certificate_joining_nodes_the_nodes_and_a_silent_
     let listener = bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
     let show = |Extension(PeerAddress(ip)): Extension<PeerAddress>| async move { ip.to_string() };
-    let (stopper, stop) = stop::channel();
-    let limiter = limiter(SiteConnections::default());
+    let (stopper, stop) = shutdown::channel();
+    let limiter = limiter(SiteConnectionLimits::default());
     let served =
         tokio::spawn(serve(listener, limiter, tls(config), Router::new().route("/", get(show)), stop));
     let silent = TcpStream::connect(address).await.unwrap();
@@ -136,9 +141,9 @@ async fn one_address_gets_its_share_of_connections_and_a_trusted_proxy_more() {
     let config = SiteTls::open(&node.chain, &node.key, None).unwrap().config().unwrap();
     let listener = bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
-    let limiter = limiter(SiteConnections { in_all: 100, per_source: 2 });
+    let limiter = limiter(SiteConnectionLimits { in_all: 100, per_source: 2 });
     let refusals = limiter.refusals();
-    let (stopper, stop) = stop::channel();
+    let (stopper, stop) = shutdown::channel();
     let router = Router::new().route("/", get(|| async { "here" }));
     let served = tokio::spawn(serve(listener, limiter, tls(config), router, stop));
 
@@ -147,13 +152,13 @@ async fn one_address_gets_its_share_of_connections_and_a_trusted_proxy_more() {
         greedy.push(silent_from([127, 0, 0, 2], address).await);
     }
     is_closed(&mut greedy[2]).await;
-    assert_eq!(refusals.count(Limit::SourceConnections), 1);
+    assert_eq!(refusals.count(LimitKind::SourceConnections), 1);
     let mut trusted = Vec::new();
     for _ in 0..3 {
         trusted.push(silent_from(TRUSTED, address).await);
     }
     assert!(get_from(address, "pw.example.com", &node.authority).await.is_some(), "another address");
-    assert_eq!(refusals.count(Limit::SourceConnections), 1);
+    assert_eq!(refusals.count(LimitKind::SourceConnections), 1);
 
     stopper.stop();
     served.await.unwrap();
@@ -170,8 +175,8 @@ async fn only_a_listed_balancer_names_its_clients_and_each_has_its_own_share() {
     let config = SiteTls::open(&node.chain, &node.key, None).unwrap().config().unwrap();
     let listener = bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
-    let (stopper, stop) = stop::channel();
-    let limiter = limiter(SiteConnections { in_all: 100, per_source: 1 });
+    let (stopper, stop) = shutdown::channel();
+    let limiter = limiter(SiteConnectionLimits { in_all: 100, per_source: 1 });
     let served = tokio::spawn(serve(listener, limiter, tls(config), peer_page(), stop));
     let ask = async |from, header: &str| {
         let mut tcp = silent_from(from, address).await;
@@ -191,8 +196,8 @@ async fn only_a_listed_balancer_names_its_clients_and_each_has_its_own_share() {
 async fn plain_http_is_served_to_trusted_proxies_only() {
     let listener = bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
-    let (stopper, stop) = stop::channel();
-    let limiter = limiter(SiteConnections::default());
+    let (stopper, stop) = shutdown::channel();
+    let limiter = limiter(SiteConnectionLimits::default());
     let served = tokio::spawn(serve(listener, limiter, PortProtocol::Plain, peer_page(), stop));
     for (from, status) in [(TRUSTED, "200"), (BALANCER, "403"), ([127, 0, 0, 1], "403")] {
         let mut tcp = silent_from(from, address).await;
@@ -211,16 +216,16 @@ async fn when_every_place_is_taken_a_connection_waits_for_one_and_that_is_counte
     let config = SiteTls::open(&node.chain, &node.key, None).unwrap().config().unwrap();
     let listener = bind("127.0.0.1:0").await.unwrap();
     let address = listener.local_addr().unwrap();
-    let limiter = limiter(SiteConnections { in_all: 1, per_source: 1 });
+    let limiter = limiter(SiteConnectionLimits { in_all: 1, per_source: 1 });
     let refusals = limiter.refusals();
-    let (stopper, stop) = stop::channel();
+    let (stopper, stop) = shutdown::channel();
     let router = Router::new().route("/", get(|| async { "here" }));
     let served = tokio::spawn(serve(listener, limiter, tls(config), router, stop));
 
     let first = silent_from([127, 0, 0, 2], address).await;
     let waiting = tokio::spawn(async move { get_from(address, "pw.example.com", &node.authority).await });
     let counted = async {
-        while refusals.count(Limit::Connections) == 0 {
+        while refusals.count(LimitKind::Connections) == 0 {
             tokio::task::yield_now().await;
         }
     };

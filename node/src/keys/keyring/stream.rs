@@ -1,7 +1,7 @@
 //! Encrypts a sequence of messages for one wrap key: an HPKE context (RFC 9180, section 5.2). A message opens only in
 //! its position, and only after all earlier ones were opened.
 
-use super::wrap::{Encapped, Rng, WrapKey, WrapPublicKey};
+use super::wrap::{EntropyRng, KemEncappedKey, WrapKey, WrapPublicKey};
 use hpke::aead::{AeadCtxR, AeadCtxS, ChaCha20Poly1305};
 use hpke::kdf::HkdfSha256;
 use hpke::kem::X25519HkdfSha256;
@@ -25,7 +25,7 @@ impl WrapPublicKey {
             &OpModeS::Base,
             &self.0,
             info,
-            &mut Rng(entropy),
+            &mut EntropyRng(entropy),
         );
         // This fails only for a public key of small order, which gives an all-zero shared secret.
         let (encapped, context) = begun.map_err(|_| VaultError::DoesNotOpen)?;
@@ -36,7 +36,7 @@ impl WrapPublicKey {
 impl WrapKey {
     /// The other end of [`WrapPublicKey::begin_stream`].
     pub(crate) fn open_stream(&self, info: &[u8], encapped: &[u8; 32]) -> Result<OpenStream, VaultError> {
-        let encapped = Encapped::from_bytes(encapped).map_err(|_| VaultError::DoesNotOpen)?;
+        let encapped = KemEncappedKey::from_bytes(encapped).map_err(|_| VaultError::DoesNotOpen)?;
         let context = setup_receiver(&OpModeR::Base, &self.0, &encapped, info);
         context.map(OpenStream).map_err(|_| VaultError::DoesNotOpen)
     }

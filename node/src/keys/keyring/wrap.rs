@@ -13,12 +13,12 @@ use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::RealmId;
 use zeroize::Zeroizing;
 
-type Private = <X25519HkdfSha256 as Kem>::PrivateKey;
-type Public = <X25519HkdfSha256 as Kem>::PublicKey;
-pub(super) type Encapped = <X25519HkdfSha256 as Kem>::EncappedKey;
+type KemPrivateKey = <X25519HkdfSha256 as Kem>::PrivateKey;
+type KemPublicKey = <X25519HkdfSha256 as Kem>::PublicKey;
+pub(super) type KemEncappedKey = <X25519HkdfSha256 as Kem>::EncappedKey;
 
 /// A node's X25519 private key. Its file is `keys/wrap.key`.
-pub struct WrapKey(pub(super) Private);
+pub struct WrapKey(pub(super) KemPrivateKey);
 
 impl std::fmt::Debug for WrapKey {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -28,7 +28,7 @@ impl std::fmt::Debug for WrapKey {
 
 /// A node's X25519 public key, as in the registry.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct WrapPublicKey(pub(super) Public);
+pub struct WrapPublicKey(pub(super) KemPublicKey);
 
 impl WrapKey {
     #[must_use]
@@ -47,7 +47,7 @@ impl WrapKey {
     /// Reads the 32 bytes of [`WrapKey::to_bytes`].
     #[must_use]
     pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
-        Private::from_bytes(bytes).ok().map(Self)
+        KemPrivateKey::from_bytes(bytes).ok().map(Self)
     }
 
     /// The key, only to be written into its file.
@@ -64,7 +64,7 @@ impl WrapKey {
     pub(super) fn open(&self, realm: RealmId, wrap: &KeyWrap) -> Result<Zeroizing<Vec<u8>>, VaultError> {
         let bytes = wrap.wrapped.as_bytes();
         let (encapped, ciphertext) = bytes.split_at_checked(32).ok_or(VaultError::DoesNotOpen)?;
-        let encapped = Encapped::from_bytes(encapped).map_err(|_| VaultError::DoesNotOpen)?;
+        let encapped = KemEncappedKey::from_bytes(encapped).map_err(|_| VaultError::DoesNotOpen)?;
         let clear = single_shot_open::<ChaCha20Poly1305, HkdfSha256, X25519HkdfSha256>(
             &OpModeR::Base,
             &self.0,
@@ -81,7 +81,7 @@ impl WrapPublicKey {
     /// Reads a public key from the registry or from a joining node. `None` if it is not a usable point.
     #[must_use]
     pub fn from_bytes(bytes: &[u8; 32]) -> Option<Self> {
-        Public::from_bytes(bytes).ok().map(Self)
+        KemPublicKey::from_bytes(bytes).ok().map(Self)
     }
 
     #[must_use]
@@ -102,7 +102,7 @@ impl WrapPublicKey {
             &info(realm),
             keys,
             &generation.to_be_bytes(),
-            &mut Rng(entropy),
+            &mut EntropyRng(entropy),
         );
         // This fails only for a public key of small order, which gives an all-zero shared secret.
         let (encapped, ciphertext) = sealed.map_err(|_| VaultError::DoesNotOpen)?;
@@ -117,9 +117,9 @@ fn info(realm: RealmId) -> Vec<u8> {
 }
 
 /// Adapts the injected randomness to the HPKE library.
-pub(super) struct Rng<'a>(pub(super) &'a dyn Entropy);
+pub(super) struct EntropyRng<'a>(pub(super) &'a dyn Entropy);
 
-impl RngCore for Rng<'_> {
+impl RngCore for EntropyRng<'_> {
     fn next_u32(&mut self) -> u32 {
         let mut bytes = [0; 4];
         self.0.fill(&mut bytes);
@@ -137,4 +137,4 @@ impl RngCore for Rng<'_> {
     }
 }
 
-impl CryptoRng for Rng<'_> {}
+impl CryptoRng for EntropyRng<'_> {}

@@ -3,11 +3,11 @@
 use super::*;
 use crate::host::env::{SystemClock, SystemEntropy};
 use crate::host::key_protection::KeyProtection;
-use crate::host::stop;
-use crate::keys::authority::{Authority, NewAuthority, verify};
+use crate::host::shutdown;
+use crate::keys::ca::{CertificateAuthority, NewCa, verify};
 use crate::keys::node_keys::{NewKeys, NodeKeys};
 use passquorum_domain::ports::ProposeError;
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::types::ids::{NodeId, RealmId};
 use passquorum_raft::PeerIdentity;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
@@ -18,7 +18,7 @@ const IDENTITY: PeerIdentity = PeerIdentity {
     realm: RealmId(uuid::Uuid::from_u128(1)),
     epoch: 1,
     node: NodeId(4),
-    role: Role::DmzLearner,
+    role: NodeRole::DmzLearner,
 };
 
 struct SetClock(AtomicU64);
@@ -31,7 +31,7 @@ impl Clock for SetClock {
 
 /// Signs for 90 days from `now`, and counts the requests.
 struct Source {
-    authority: Authority,
+    authority: CertificateAuthority,
     /// The host's time when the test began. TLS reads the host's clock itself, so this cannot be any time.
     now: Timestamp,
     asked: watch::Sender<u32>,
@@ -40,9 +40,9 @@ struct Source {
 }
 
 impl Source {
-    fn of(authority: &NewAuthority) -> Arc<Self> {
+    fn of(authority: &NewCa) -> Arc<Self> {
         Arc::new(Self {
-            authority: Authority::open(&authority.certificate, &authority.key).unwrap(),
+            authority: CertificateAuthority::open(&authority.certificate, &authority.key).unwrap(),
             now: SystemClock.now(),
             asked: watch::Sender::new(0),
             has_quorum: AtomicBool::new(true),
@@ -62,7 +62,7 @@ impl CertificateSource for Source {
     }
 
     fn certify_itself(&self, csr: &str) -> Result<String, MembershipError> {
-        let valid = Validity::lasting(self.now, Span::hours(24 * 90));
+        let valid = ValidityPeriod::lasting(self.now, Span::hours(24 * 90));
         Ok(self.authority.sign(csr, &IDENTITY, &[], [7; 16], valid).unwrap())
     }
 
@@ -82,7 +82,7 @@ impl CertificateSource for Source {
 struct World {
     _kept: tempfile::TempDir,
     folder: KeyFolder,
-    renewal: Arc<Renewal>,
+    renewal: Arc<CertificateRenewer>,
     source: Arc<Source>,
     clock: Arc<SetClock>,
 }
@@ -100,10 +100,10 @@ fn world_since(made: Timestamp) -> World {
         path: kept.path().to_owned(),
         protection: KeyProtection::by_mode_only(Arc::new(SystemEntropy)),
     };
-    let new = NewAuthority::create(IDENTITY.realm, made).unwrap();
-    let authority = Authority::open(&new.certificate, &new.key).unwrap();
+    let new = NewCa::create(IDENTITY.realm, made).unwrap();
+    let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
     let keys = NewKeys::generate(&SystemEntropy).unwrap();
-    let valid = Validity { from: now.minus(Span(70 * DAY.0)), until: now.plus(Span(20 * DAY.0)) };
+    let valid = ValidityPeriod { from: now.minus(Span(70 * DAY.0)), until: now.plus(Span(20 * DAY.0)) };
     let csr = keys.signing_request().unwrap();
     let certificate = authority.sign(&csr, &IDENTITY, &[], [1; 16], valid).unwrap();
     let keys = keys.save(&folder, &certificate, &new.certificate).unwrap();
@@ -111,7 +111,7 @@ fn world_since(made: Timestamp) -> World {
     let peers = PeerTls::new(&chain, &keys.tls.key, &keys.authority, IDENTITY.realm, IDENTITY.epoch).unwrap();
     let source = Source::of(&new);
     let clock = Arc::new(SetClock(AtomicU64::new(now.minus(Span(30 * DAY.0)).0)));
-    let renewal = Arc::new(Renewal {
+    let renewal = Arc::new(CertificateRenewer {
         folder: folder.clone(),
         authority: keys.authority,
         source: Arc::clone(&source) as _,
@@ -134,9 +134,9 @@ async fn a_certificate_is_renewed_when_two_thirds_of_its_life_are_over_and_not_b
     let world = world();
     let before = world.on_disk();
     let mut asked = world.source.asked.subscribe();
-    let (stopper, stop) = stop::channel();
+    let (stopper, stop) = shutdown::channel();
     let running = tokio::spawn(Arc::clone(&world.renewal).run(Arc::new(SystemEntropy), stop));
-    tokio::time::sleep(ROUND * 20).await;
+    tokio::time::sleep(CHECK_INTERVAL * 20).await;
     assert_eq!(*asked.borrow(), 0, "40 of 90 days are over");
 
     world.source.has_quorum.store(false, Ordering::SeqCst);
@@ -147,7 +147,7 @@ async fn a_certificate_is_renewed_when_two_thirds_of_its_life_are_over_and_not_b
 
     world.source.has_quorum.store(true, Ordering::SeqCst);
     asked.wait_for(|asked| *asked == 3).await.unwrap();
-    tokio::time::sleep(ROUND * 100).await;
+    tokio::time::sleep(CHECK_INTERVAL * 100).await;
     assert_eq!(*asked.borrow(), 3, "the new one is valid for long");
     let after = world.on_disk();
     assert_ne!(after.tls.certificate, before.tls.certificate);
@@ -165,7 +165,7 @@ async fn a_certificate_that_ended_while_nobody_led_has_a_stand_in_until_somebody
     world.source.has_quorum.store(false, Ordering::SeqCst);
     world.clock.0.store(before.tls.valid.until.0, Ordering::SeqCst);
     let mut asked = world.source.asked.subscribe();
-    let (stopper, stop) = stop::channel();
+    let (stopper, stop) = shutdown::channel();
     let running = tokio::spawn(Arc::clone(&world.renewal).run(Arc::new(SystemEntropy), stop));
     asked.wait_for(|asked| *asked == 2).await.unwrap();
     assert!(world.renewal.site.ends_at() > Some(before.tls.valid.until), "peers accept it again");
@@ -173,7 +173,7 @@ async fn a_certificate_that_ended_while_nobody_led_has_a_stand_in_until_somebody
 
     world.source.has_quorum.store(true, Ordering::SeqCst);
     asked.wait_for(|asked| *asked == 3).await.unwrap();
-    tokio::time::sleep(ROUND * 100).await;
+    tokio::time::sleep(CHECK_INTERVAL * 100).await;
     assert_eq!(*asked.borrow(), 3, "the realm's own is valid for long");
     assert_ne!(world.on_disk().tls.certificate, before.tls.certificate);
     stopper.stop();
@@ -187,9 +187,9 @@ async fn a_certificate_that_is_not_valid_yet_is_replaced_unless_this_clock_is_th
     world.clock.0.store(before.tls.valid.from.minus(Span(30 * DAY.0)).0, Ordering::SeqCst);
     world.source.clock_is_fit.store(false, Ordering::SeqCst);
     let mut asked = world.source.asked.subscribe();
-    let (stopper, stop) = stop::channel();
+    let (stopper, stop) = shutdown::channel();
     let running = tokio::spawn(Arc::clone(&world.renewal).run(Arc::new(SystemEntropy), stop));
-    tokio::time::sleep(ROUND * 20).await;
+    tokio::time::sleep(CHECK_INTERVAL * 20).await;
     assert_eq!(*asked.borrow(), 0, "the other nodes have the right time");
     world.source.clock_is_fit.store(true, Ordering::SeqCst);
     asked.wait_for(|asked| *asked == 1).await.unwrap();
@@ -207,7 +207,7 @@ async fn an_authority_that_is_not_valid_yet_gets_a_certificate_that_is_and_vouch
     let before = world.on_disk();
     assert!(now < dates(&before).from);
     let mut asked = world.source.asked.subscribe();
-    let (stopper, stop) = stop::channel();
+    let (stopper, stop) = shutdown::channel();
     let running = tokio::spawn(Arc::clone(&world.renewal).run(Arc::new(SystemEntropy), stop));
     asked.wait_for(|asked| *asked == 1).await.unwrap();
     stopper.stop();
@@ -239,9 +239,9 @@ async fn an_operator_gets_a_new_certificate_at_once_and_never_one_that_peers_wou
     let renewed = world.on_disk().tls.certificate.clone();
     assert_ne!(renewed, before.tls.certificate);
 
-    let other = NewAuthority::create(IDENTITY.realm, SystemClock.now()).unwrap();
+    let other = NewCa::create(IDENTITY.realm, SystemClock.now()).unwrap();
     let source = Source::of(&other);
-    let misled = Renewal {
+    let misled = CertificateRenewer {
         folder: world.folder.clone(),
         authority: world.renewal.authority.clone(),
         source,
@@ -263,7 +263,7 @@ fn a_plan_falls_between_seventeen_thirtieths_and_two_thirds_of_the_life() {
             buffer.fill(self.0);
         }
     }
-    let valid = Validity { from: Timestamp(0), until: Timestamp(90 * DAY.0) };
+    let valid = ValidityPeriod { from: Timestamp(0), until: Timestamp(90 * DAY.0) };
     assert_eq!(RenewalPlan::of(valid, &All(0)).due, Timestamp(60 * DAY.0));
     let earliest = RenewalPlan::of(valid, &All(255)).due;
     assert!(earliest > Timestamp(51 * DAY.0) && earliest < Timestamp(51 * DAY.0 + 60_000 * 60));

@@ -3,7 +3,7 @@
 use super::*;
 use crate::host::env::{SystemClock, SystemEntropy};
 use crate::host::fake_consensus::FakeConsensus;
-use crate::keys::bootstrap::Bootstrap;
+use crate::keys::bootstrap::RealmBootstrap;
 use crate::keys::node_keys::NewKeys;
 use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig,
@@ -11,9 +11,9 @@ use passquorum_domain::config::{
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::state::command::NewNode;
 use passquorum_domain::state::realm_keys::{OlderKey, RealmKeys};
-use passquorum_domain::state::{Cell, CellKey};
+use passquorum_domain::state::{CellKey, StateCell};
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeSet;
 
@@ -21,7 +21,7 @@ const ONE: NodeId = NodeId(1);
 
 struct World {
     care: KeyRotation,
-    arrival: KeyArrival,
+    arrival: KeyReceiver,
     cluster: Arc<FakeConsensus>,
 }
 
@@ -37,7 +37,8 @@ impl World {
             wrap_key: keys.wrap.public().to_bytes(),
         };
         let bootstrap =
-            Bootstrap::prepare(&keys, None, first, RealmConfig::empty(), &SystemClock, &entropy).unwrap();
+            RealmBootstrap::prepare(&keys, None, first, RealmConfig::empty(), &SystemClock, &entropy)
+                .unwrap();
         let cluster = Arc::new(FakeConsensus::default());
         cluster.propose(bootstrap.command).await.unwrap().unwrap();
         let realm = cluster.local().realm().unwrap().id;
@@ -55,7 +56,7 @@ impl World {
             clock: Arc::new(SystemClock),
             entropy: Arc::new(SystemEntropy),
         };
-        Self { care, arrival: KeyArrival { realm, own, keyring }, cluster }
+        Self { care, arrival: KeyReceiver { realm, own, keyring }, cluster }
     }
 
     /// The same node after a crash. It knows only what the state contains.
@@ -69,7 +70,7 @@ impl World {
     async fn enter(&self, number: u128) {
         let id = ConnectionId(uuid::Uuid::from_u128(number));
         let password = password(number);
-        let sealed = self.care.keyring.seal(Purpose::ServiceAccount, id.0.as_bytes(), password.as_bytes());
+        let sealed = self.care.keyring.seal(KeyPurpose::ServiceAccount, id.0.as_bytes(), password.as_bytes());
         let ldaps = LdapsSettings {
             servers: vec!["ldaps://dc".to_owned()],
             base: DistinguishedName::parse("DC=x").unwrap(),
@@ -114,7 +115,7 @@ impl World {
         let state = self.cluster.local();
         for value in state.sealed_values() {
             let clear = self.care.keyring.open(value.purpose, &value.context, value.sealed).unwrap();
-            if value.purpose == Purpose::ServiceAccount {
+            if value.purpose == KeyPurpose::ServiceAccount {
                 let number = u128::from_be_bytes(value.context.as_slice().try_into().unwrap());
                 assert_eq!(clear.as_slice(), password(number).as_bytes());
             }
@@ -164,11 +165,11 @@ async fn a_password_that_is_entered_while_the_realm_is_sealed_anew_stays_as_it_w
 
 #[test]
 fn a_new_key_comes_before_anything_is_sealed_anew() {
-    let mut state = State::default();
-    assert_eq!(next_step(&state, KeyedHash([0; 32])), Step::Nothing);
+    let mut state = RealmState::default();
+    assert_eq!(next_step(&state, KeyedHash([0; 32])), RotationStep::Nothing);
     let due = RealmKeys { due: true, ..RealmKeys::first(1, Timestamp(0)) };
-    state.restore_cell(CellKey::Keys, Cell::Keys(due)).unwrap();
-    assert_eq!(next_step(&state, KeyedHash([0; 32])), Step::Rotate);
+    state.restore_cell(CellKey::Keys, StateCell::Keys(due)).unwrap();
+    assert_eq!(next_step(&state, KeyedHash([0; 32])), RotationStep::Rotate);
 }
 
 #[tokio::test]
@@ -176,12 +177,12 @@ async fn where_no_more_keys_may_be_kept_a_new_one_is_refused_and_the_rest_is_sti
     let mut world = World::with_passwords(1).await;
     world.care.rotate(Actor::Realm).await.unwrap();
     world.confirm().await;
-    let mut state = State::clone(&world.cluster.local());
-    let older = vec![OlderKey { generation: 1, until: Timestamp(0) }; RealmKeys::MOST_OLDER];
+    let mut state = RealmState::clone(&world.cluster.local());
+    let older = vec![OlderKey { generation: 1, until: Timestamp(0) }; RealmKeys::MAX_OLDER_KEYS];
     let keys = RealmKeys { older, due: true, ..state.keys().unwrap().clone() };
-    state.restore_cell(CellKey::Keys, Cell::Keys(keys)).unwrap();
+    state.restore_cell(CellKey::Keys, StateCell::Keys(keys)).unwrap();
     assert!(is_held_up(&state));
-    assert!(matches!(next_step(&state, KeyedHash([0; 32])), Step::Reseal(_, 2)));
+    assert!(matches!(next_step(&state, KeyedHash([0; 32])), RotationStep::Reseal(_, 2)));
     world.care.consensus = Arc::new(FakeConsensus::with(state));
-    assert!(matches!(world.care.rotate(Actor::Realm).await, Err(StepError::TooManyKeys)));
+    assert!(matches!(world.care.rotate(Actor::Realm).await, Err(RotationStepError::TooManyKeys)));
 }

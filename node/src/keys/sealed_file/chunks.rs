@@ -1,36 +1,36 @@
 //! Writes and reads the encrypted chunks of a sealed file.
 
-use super::{Header, SealedFileError, exactly, preamble};
+use super::{SealedFileError, SealedFileHeader, exactly, preamble};
 use crate::keys::keyring::{OpenStream, SealStream};
 use passquorum_domain::ports::Entropy;
 use std::io::{self, Read, Write};
 use zeroize::Zeroizing;
 
 /// The most bytes of clear text in a chunk.
-const CHUNK: usize = 64 << 10;
-const TAG: usize = 16;
-const MORE: u8 = 0;
-const LAST: u8 = 1;
+const MAX_CHUNK_BYTES: usize = 64 << 10;
+const TAG_LEN: usize = 16;
+const FLAG_MORE: u8 = 0;
+const FLAG_LAST: u8 = 1;
 
-/// Writes a file. Without [`Sealer::finish`] the last chunk is missing, and readers refuse the file.
-pub struct Sealer<W> {
+/// Writes a file. Without [`SealedFileWriter::finish`] the last chunk is missing, and readers refuse the file.
+pub struct SealedFileWriter<W> {
     output: W,
     stream: SealStream,
     chunk: Zeroizing<Vec<u8>>,
 }
 
-impl<W: Write> Sealer<W> {
+impl<W: Write> SealedFileWriter<W> {
     /// Starts a file for the recipient in its header.
     ///
     /// # Errors
     /// The output cannot be written, or the header or its recipient cannot be used.
-    pub fn begin(mut output: W, header: &Header, entropy: &dyn Entropy) -> io::Result<Self> {
+    pub fn begin(mut output: W, header: &SealedFileHeader, entropy: &dyn Entropy) -> io::Result<Self> {
         let preamble = preamble(header).map_err(io::Error::other)?;
         let (encapped, stream) =
             header.recipient.public_key().begin_stream(&preamble, entropy).map_err(io::Error::other)?;
         output.write_all(&preamble)?;
         output.write_all(&encapped)?;
-        Ok(Self { output, stream, chunk: Zeroizing::new(Vec::with_capacity(CHUNK)) })
+        Ok(Self { output, stream, chunk: Zeroizing::new(Vec::with_capacity(MAX_CHUNK_BYTES)) })
     }
 
     /// Completes the file.
@@ -38,7 +38,7 @@ impl<W: Write> Sealer<W> {
     /// # Errors
     /// The output cannot be written.
     pub fn finish(mut self) -> io::Result<W> {
-        self.seal(LAST)?;
+        self.seal(FLAG_LAST)?;
         self.output.flush()?;
         Ok(self.output)
     }
@@ -53,13 +53,13 @@ impl<W: Write> Sealer<W> {
     }
 }
 
-impl<W: Write> Write for Sealer<W> {
+impl<W: Write> Write for SealedFileWriter<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         // A full chunk waits until more data arrives, since it may be the last one.
-        if self.chunk.len() == CHUNK {
-            self.seal(MORE)?;
+        if self.chunk.len() == MAX_CHUNK_BYTES {
+            self.seal(FLAG_MORE)?;
         }
-        let room = CHUNK.saturating_sub(self.chunk.len()).min(bytes.len());
+        let room = MAX_CHUNK_BYTES.saturating_sub(self.chunk.len()).min(bytes.len());
         let (taken, _) = bytes.split_at_checked(room).unwrap_or((bytes, &[]));
         self.chunk.extend_from_slice(taken);
         Ok(taken.len())
@@ -70,9 +70,9 @@ impl<W: Write> Write for Sealer<W> {
     }
 }
 
-/// The clear text of a file. Callers may use what they read only after [`Clear::end`] has confirmed that the file is
+/// The clear text of a file. Callers may use what they read only after [`PlaintextReader::end`] has confirmed that the file is
 /// complete.
-pub struct Clear<R> {
+pub struct PlaintextReader<R> {
     input: R,
     stream: OpenStream,
     chunk: Zeroizing<Vec<u8>>,
@@ -81,7 +81,7 @@ pub struct Clear<R> {
     last: bool,
 }
 
-impl<R: Read> Clear<R> {
+impl<R: Read> PlaintextReader<R> {
     pub(super) fn new(input: R, stream: OpenStream) -> Self {
         Self { input, stream, chunk: Zeroizing::default(), used: 0, chunks: 0, last: false }
     }
@@ -95,7 +95,9 @@ impl<R: Read> Clear<R> {
             let ready = self.chunk.get(self.used..).unwrap_or_default();
             if ready.is_empty() {
                 if self.last {
-                    return Err(SealedFileError::Disagrees("it ends in the middle of a record".to_owned()));
+                    return Err(SealedFileError::Inconsistent(
+                        "it ends in the middle of a record".to_owned(),
+                    ));
                 }
                 self.next_chunk()?;
                 continue;
@@ -118,7 +120,7 @@ impl<R: Read> Clear<R> {
         loop {
             all.extend_from_slice(self.chunk.get(self.used..).unwrap_or_default());
             if all.len() > limit {
-                return Err(SealedFileError::Disagrees(format!("it holds more than {limit} bytes")));
+                return Err(SealedFileError::Inconsistent(format!("it holds more than {limit} bytes")));
             }
             self.used = self.chunk.len();
             if self.last {
@@ -156,7 +158,7 @@ impl<R: Read> Clear<R> {
         exactly(&mut self.input, &mut head, SealedFileError::Truncated(number))?;
         let [kind, l0, l1, l2, l3] = head;
         let length = usize::try_from(u32::from_be_bytes([l0, l1, l2, l3])).unwrap_or(usize::MAX);
-        if kind > LAST || !(TAG..=CHUNK + TAG).contains(&length) {
+        if kind > FLAG_LAST || !(TAG_LEN..=MAX_CHUNK_BYTES + TAG_LEN).contains(&length) {
             return Err(SealedFileError::Damaged(number));
         }
         let mut sealed = vec![0; length];
@@ -164,7 +166,7 @@ impl<R: Read> Clear<R> {
         let opened = self.stream.open(&sealed, &[kind]);
         self.chunk = opened.map_err(|_| SealedFileError::Damaged(number))?;
         self.used = 0;
-        self.last = kind == LAST;
+        self.last = kind == FLAG_LAST;
         Ok(())
     }
 }

@@ -21,20 +21,20 @@ use std::str::FromStr;
 use zeroize::Zeroizing;
 
 /// The second recommended option of RFC 9106: 64 MiB, three passes, four lanes.
-const MEMORY_KIB: u32 = 64 << 10;
-const PASSES: u32 = 3;
-const LANES: u32 = 4;
+const ARGON2_MEMORY_KIB: u32 = 64 << 10;
+const ARGON2_PASSES: u32 = 3;
+const ARGON2_LANES: u32 = 4;
 /// The costs that a file may demand. Lower ones would be weak, and higher ones would stall the reader's host.
-const MEMORY_KIB_ALLOWED: RangeInclusive<u32> = MEMORY_KIB..=1 << 20;
-const PASSES_ALLOWED: RangeInclusive<u32> = PASSES..=16;
+const MEMORY_KIB_ALLOWED: RangeInclusive<u32> = ARGON2_MEMORY_KIB..=1 << 20;
+const PASSES_ALLOWED: RangeInclusive<u32> = ARGON2_PASSES..=16;
 const LANES_ALLOWED: RangeInclusive<u32> = 1..=16;
 
 /// The shortest passphrase that an operator may choose.
-const SHORTEST: usize = 12;
+const MIN_PASSPHRASE_LEN: usize = 12;
 /// Letters and digits that are not easily confused.
-const ALPHABET: &[u8; 32] = b"abcdefghijkmnpqrstuvwxyz23456789";
+const PASSPHRASE_ALPHABET: &[u8; 32] = b"abcdefghijkmnpqrstuvwxyz23456789";
 /// Five bits for each character: 150 bits.
-const GENERATED: usize = 30;
+const GENERATED_PASSPHRASE_LEN: usize = 30;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
@@ -52,14 +52,14 @@ struct KdfParams {
     lanes: u32,
 }
 
-pub enum Secret {
+pub enum RecipientSecret {
     Passphrase(SecretString),
     Key(WrapKey),
 }
 
 /// Why a text is not a recipient.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum NotARecipient {
+pub enum ParseRecipientError {
     #[error(
         "this is not a recipient, which looks like pqr1.PUBLIC and comes from `passquorum backup keygen`"
     )]
@@ -72,8 +72,8 @@ pub enum NotARecipient {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("a passphrase needs at least {SHORTEST} characters; several words are best")]
-pub struct WeakPassphrase;
+#[error("a passphrase needs at least {MIN_PASSPHRASE_LEN} characters; several words are best")]
+pub struct WeakPassphraseError;
 
 impl Recipient {
     /// A recipient with this private key.
@@ -85,19 +85,20 @@ impl Recipient {
     /// Anyone who knows this passphrase. This takes a moment.
     ///
     /// # Errors
-    /// Returns [`WeakPassphrase`].
+    /// Returns [`WeakPassphraseError`].
     pub fn of_passphrase(
         passphrase: &SecretString,
         entropy: &dyn Entropy,
-    ) -> Result<(Self, WrapKey), WeakPassphrase> {
-        if passphrase.expose_secret().chars().count() < SHORTEST {
-            return Err(WeakPassphrase);
+    ) -> Result<(Self, WrapKey), WeakPassphraseError> {
+        if passphrase.expose_secret().chars().count() < MIN_PASSPHRASE_LEN {
+            return Err(WeakPassphraseError);
         }
         let mut salt = [0; 16];
         entropy.fill(&mut salt);
-        let stretch = KdfParams { salt, memory_kib: MEMORY_KIB, passes: PASSES, lanes: LANES };
+        let stretch =
+            KdfParams { salt, memory_kib: ARGON2_MEMORY_KIB, passes: ARGON2_PASSES, lanes: ARGON2_LANES };
         // Argon2 accepts these costs and any passphrase below 4 GiB.
-        let key = stretch.key(passphrase).ok_or(WeakPassphrase)?;
+        let key = stretch.key(passphrase).ok_or(WeakPassphraseError)?;
         Ok((Self { public: key.public(), stretch: Some(stretch) }, key))
     }
 
@@ -113,15 +114,15 @@ impl Recipient {
         self.stretch.is_some()
     }
 
-    pub(super) fn key(&self, secret: Secret) -> Result<WrapKey, SealedFileError> {
+    pub(super) fn key(&self, secret: RecipientSecret) -> Result<WrapKey, SealedFileError> {
         let (key, wrong) = match (secret, &self.stretch) {
-            (Secret::Passphrase(passphrase), Some(stretch)) => {
+            (RecipientSecret::Passphrase(passphrase), Some(stretch)) => {
                 let key = stretch.key(&passphrase).ok_or(SealedFileError::WrongPassphrase)?;
                 (key, SealedFileError::WrongPassphrase)
             }
-            (Secret::Key(key), None) => (key, SealedFileError::WrongKey(self.clone())),
-            (Secret::Passphrase(_), None) => return Err(SealedFileError::NeedsKey(self.clone())),
-            (Secret::Key(_), Some(_)) => return Err(SealedFileError::NeedsPassphrase),
+            (RecipientSecret::Key(key), None) => (key, SealedFileError::WrongKey(self.clone())),
+            (RecipientSecret::Passphrase(_), None) => return Err(SealedFileError::NeedsKey(self.clone())),
+            (RecipientSecret::Key(_), Some(_)) => return Err(SealedFileError::NeedsPassphrase),
         };
         if key.public() == self.public { Ok(key) } else { Err(wrong) }
     }
@@ -158,17 +159,17 @@ impl From<Recipient> for String {
 }
 
 impl TryFrom<String> for Recipient {
-    type Error = NotARecipient;
+    type Error = ParseRecipientError;
 
-    fn try_from(text: String) -> Result<Self, NotARecipient> {
+    fn try_from(text: String) -> Result<Self, ParseRecipientError> {
         text.parse()
     }
 }
 
 impl FromStr for Recipient {
-    type Err = NotARecipient;
+    type Err = ParseRecipientError;
 
-    fn from_str(text: &str) -> Result<Self, NotARecipient> {
+    fn from_str(text: &str) -> Result<Self, ParseRecipientError> {
         let parts: Vec<&str> = text.split('.').collect();
         let (public, stretch) = match parts.as_slice() {
             ["pqr1", public] => (public, None),
@@ -181,21 +182,21 @@ impl FromStr for Recipient {
                 };
                 (public, Some(stretch))
             }
-            _ => return Err(NotARecipient::Malformed),
+            _ => return Err(ParseRecipientError::Malformed),
         };
-        let public = WrapPublicKey::from_bytes(&bytes(public)?).ok_or(NotARecipient::Malformed)?;
+        let public = WrapPublicKey::from_bytes(&bytes(public)?).ok_or(ParseRecipientError::Malformed)?;
         Ok(Self { public, stretch })
     }
 }
 
-fn bytes<const N: usize>(text: &str) -> Result<[u8; N], NotARecipient> {
-    let bytes = URL_SAFE_NO_PAD.decode(text).map_err(|_| NotARecipient::Malformed)?;
-    bytes.try_into().map_err(|_| NotARecipient::Malformed)
+fn bytes<const N: usize>(text: &str) -> Result<[u8; N], ParseRecipientError> {
+    let bytes = URL_SAFE_NO_PAD.decode(text).map_err(|_| ParseRecipientError::Malformed)?;
+    bytes.try_into().map_err(|_| ParseRecipientError::Malformed)
 }
 
-fn number(text: &str, allowed: &RangeInclusive<u32>) -> Result<u32, NotARecipient> {
-    let number = text.parse().map_err(|_| NotARecipient::Malformed)?;
-    if allowed.contains(&number) { Ok(number) } else { Err(NotARecipient::Costs) }
+fn number(text: &str, allowed: &RangeInclusive<u32>) -> Result<u32, ParseRecipientError> {
+    let number = text.parse().map_err(|_| ParseRecipientError::Malformed)?;
+    if allowed.contains(&number) { Ok(number) } else { Err(ParseRecipientError::Costs) }
 }
 
 /// The text of a key file, which contains the private key.
@@ -204,7 +205,7 @@ pub fn key_text(key: &WrapKey) -> Zeroizing<String> {
     Zeroizing::new(format!("pqk1.{}\n", URL_SAFE_NO_PAD.encode(key.to_bytes().as_slice())))
 }
 
-impl Secret {
+impl RecipientSecret {
     #[must_use]
     pub fn of_key_text(text: &str) -> Option<Self> {
         let encoded = text.trim().strip_prefix("pqk1.")?;
@@ -216,14 +217,14 @@ impl Secret {
 /// A random passphrase: six groups of five letters and digits.
 #[must_use]
 pub fn generate_passphrase(entropy: &dyn Entropy) -> SecretString {
-    let mut random = Zeroizing::new([0; GENERATED]);
+    let mut random = Zeroizing::new([0; GENERATED_PASSPHRASE_LEN]);
     entropy.fill(random.as_mut_slice());
-    let mut text = Zeroizing::new(String::with_capacity(GENERATED + 5));
+    let mut text = Zeroizing::new(String::with_capacity(GENERATED_PASSPHRASE_LEN + 5));
     for (place, byte) in random.iter().enumerate() {
         if place > 0 && place % 5 == 0 {
             text.push('-');
         }
-        text.extend(ALPHABET.get(usize::from(byte % 32)).copied().map(char::from));
+        text.extend(PASSPHRASE_ALPHABET.get(usize::from(byte % 32)).copied().map(char::from));
     }
     SecretString::from(text.as_str())
 }

@@ -10,9 +10,9 @@ use uuid::Uuid;
 
 static KEY: LazyLock<WrapKey> = LazyLock::new(|| WrapKey::generate(&SystemEntropy));
 
-fn header(recipient: Recipient) -> Header {
-    Header {
-        contents: Contents::Backup,
+fn header(recipient: Recipient) -> SealedFileHeader {
+    SealedFileHeader {
+        contents: SealedFileKind::Backup,
         program: "0.1.0".to_owned(),
         realm: RealmId(Uuid::from_u128(3)),
         epoch: 1,
@@ -24,7 +24,7 @@ fn header(recipient: Recipient) -> Header {
 }
 
 fn sealed(recipient: Recipient, clear: &[u8]) -> Vec<u8> {
-    let mut file = Sealer::begin(Vec::new(), &header(recipient), &SystemEntropy).unwrap();
+    let mut file = SealedFileWriter::begin(Vec::new(), &header(recipient), &SystemEntropy).unwrap();
     file.write_all(clear).unwrap();
     file.finish().unwrap()
 }
@@ -39,8 +39,8 @@ fn same(key: &WrapKey) -> WrapKey {
 
 fn opened(bytes: &[u8]) -> Result<Vec<u8>, SealedFileError> {
     let file = SealedFile::read(bytes)?;
-    let key = file.key(Secret::Key(same(&KEY)))?;
-    file.open(&key, Contents::Backup)?.read_all(1 << 24).map(|clear| clear.to_vec())
+    let key = file.key(RecipientSecret::Key(same(&KEY)))?;
+    file.open(&key, SealedFileKind::Backup)?.read_all(1 << 24).map(|clear| clear.to_vec())
 }
 
 fn clear_bytes(length: usize) -> Vec<u8> {
@@ -62,14 +62,14 @@ fn what_is_read_in_parts_ends_where_it_was_ended() {
     let bytes = to_key(&clear_bytes(70_000));
     let read = |length: usize| {
         let file = SealedFile::read(bytes.as_slice()).unwrap();
-        let mut clear = file.open(&KEY, Contents::Backup).unwrap();
+        let mut clear = file.open(&KEY, SealedFileKind::Backup).unwrap();
         clear.read_exact(&mut vec![0; length])?;
         clear.end()
     };
     read(70_000).unwrap();
     assert!(matches!(read(69_999), Err(SealedFileError::TrailingBytes)));
     assert!(matches!(read(10), Err(SealedFileError::TrailingBytes)));
-    assert!(matches!(read(70_001), Err(SealedFileError::Disagrees(_))));
+    assert!(matches!(read(70_001), Err(SealedFileError::Inconsistent(_))));
 }
 
 #[test]
@@ -124,8 +124,8 @@ fn another_format_another_file_and_other_contents_are_named() {
     assert!(file.is_err());
     let bytes = to_key(b"x");
     let file = SealedFile::read(bytes.as_slice()).unwrap();
-    let wrong = file.open(&KEY, Contents::Configuration).map(drop).unwrap_err();
-    assert!(matches!(wrong, SealedFileError::OtherContents { .. }), "{wrong}");
+    let wrong = file.open(&KEY, SealedFileKind::Configuration).map(drop).unwrap_err();
+    assert!(matches!(wrong, SealedFileError::WrongKind { .. }), "{wrong}");
 }
 
 #[test]
@@ -133,19 +133,22 @@ fn only_the_right_passphrase_or_key_opens_a_file_and_the_error_says_which_is_nee
     let passphrase = SecretString::from("correct horse battery staple");
     let (recipient, _) = Recipient::of_passphrase(&passphrase, &SystemEntropy).unwrap();
     let bytes = sealed(recipient, b"clear");
-    let key = |secret: Secret| SealedFile::read(bytes.as_slice()).unwrap().key(secret);
-    let right = key(Secret::Passphrase(passphrase)).unwrap();
+    let key = |secret: RecipientSecret| SealedFile::read(bytes.as_slice()).unwrap().key(secret);
+    let right = key(RecipientSecret::Passphrase(passphrase)).unwrap();
     let file = SealedFile::read(bytes.as_slice()).unwrap();
-    let clear = file.open(&right, Contents::Backup).unwrap().read_all(10).unwrap();
+    let clear = file.open(&right, SealedFileKind::Backup).unwrap().read_all(10).unwrap();
     assert_eq!(clear.as_slice(), b"clear");
-    let wrong = Secret::Passphrase(SecretString::from("correct horse battery stable"));
+    let wrong = RecipientSecret::Passphrase(SecretString::from("correct horse battery stable"));
     assert!(matches!(key(wrong), Err(SealedFileError::WrongPassphrase)));
-    assert!(matches!(key(Secret::Key(same(&KEY))), Err(SealedFileError::NeedsPassphrase)));
+    assert!(matches!(key(RecipientSecret::Key(same(&KEY))), Err(SealedFileError::NeedsPassphrase)));
 
     let bytes = to_key(b"clear");
-    let key = |secret: Secret| SealedFile::read(bytes.as_slice()).unwrap().key(secret);
-    assert!(matches!(key(Secret::Key(WrapKey::generate(&SystemEntropy))), Err(SealedFileError::WrongKey(_))));
-    let passphrase = Secret::Passphrase(SecretString::from("correct horse battery staple"));
+    let key = |secret: RecipientSecret| SealedFile::read(bytes.as_slice()).unwrap().key(secret);
+    assert!(matches!(
+        key(RecipientSecret::Key(WrapKey::generate(&SystemEntropy))),
+        Err(SealedFileError::WrongKey(_))
+    ));
+    let passphrase = RecipientSecret::Passphrase(SecretString::from("correct horse battery staple"));
     assert!(matches!(key(passphrase), Err(SealedFileError::NeedsKey(_))));
 }
 
@@ -154,7 +157,7 @@ fn recipients_and_keys_read_back_and_costs_are_bounded() {
     let recipient = Recipient::of_key(&KEY);
     assert_eq!(recipient.to_string().parse(), Ok(recipient.clone()));
     let text = key_text(&KEY);
-    let Some(Secret::Key(key)) = Secret::of_key_text(&text) else { panic!("no key") };
+    let Some(RecipientSecret::Key(key)) = RecipientSecret::of_key_text(&text) else { panic!("no key") };
     assert_eq!(Recipient::of_key(&key), recipient);
     let public = recipient.to_string().replace("pqr1.", "");
     let salt = "AAAAAAAAAAAAAAAAAAAAAA";
@@ -163,10 +166,10 @@ fn recipients_and_keys_read_back_and_costs_are_bounded() {
     assert_eq!(stretched.to_string().parse(), Ok(stretched));
     for costs in ["1024.3.4", "4194304.3.4", "65536.1.4", "65536.99.4", "65536.3.0", "65536.3.99"] {
         let parsed = format!("pqp1.{public}.{salt}.{costs}").parse::<Recipient>();
-        assert_eq!(parsed, Err(NotARecipient::Costs), "{costs}");
+        assert_eq!(parsed, Err(ParseRecipientError::Costs), "{costs}");
     }
     for bad in ["", "pqr1.", "pqr1.AAAA", &format!("pqr2.{public}"), &format!("pqr1.{public}.x")] {
-        assert_eq!(bad.parse::<Recipient>(), Err(NotARecipient::Malformed), "{bad}");
+        assert_eq!(bad.parse::<Recipient>(), Err(ParseRecipientError::Malformed), "{bad}");
     }
 }
 

@@ -3,7 +3,7 @@
 use super::*;
 use crate::host::env::SystemEntropy;
 use crate::host::fake_consensus::FakeConsensus;
-use crate::keys::bootstrap::Bootstrap;
+use crate::keys::bootstrap::RealmBootstrap;
 use crate::keys::keyring::WrapKey;
 use crate::keys::node_keys::NewKeys;
 use crate::keys::rotation::KeyRotation;
@@ -17,7 +17,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 struct NoMember;
 
 #[async_trait]
-impl Learners for NoMember {
+impl LearnerMembership for NoMember {
     async fn add_learner(&self, _: NodeId, _: &str) -> Result<(), MembershipError> {
         Err(MembershipError::Propose(ProposeError::NoQuorum))
     }
@@ -54,9 +54,9 @@ async fn world() -> World {
     let keys = NewKeys::generate(&SystemEntropy).unwrap();
     let first = node(&keys.wrap);
     let bootstrap =
-        Bootstrap::prepare(&keys, None, first, RealmConfig::empty(), clock.as_ref(), &entropy).unwrap();
+        RealmBootstrap::prepare(&keys, None, first, RealmConfig::empty(), clock.as_ref(), &entropy).unwrap();
     let cluster = Arc::new(FakeConsensus::default());
-    assert_eq!(cluster.propose(bootstrap.command).await, Ok(Ok(Effect::Admitted(NodeId(1)))));
+    assert_eq!(cluster.propose(bootstrap.command).await, Ok(Ok(CommandEffect::Admitted(NodeId(1)))));
     let keyring = Arc::new(bootstrap.keyring);
     let certifier = RealmCertifier {
         keyring: Arc::clone(&keyring),
@@ -80,7 +80,7 @@ fn request(token: &str) -> (JoinRequest, NewKeys) {
     (JoinRequest { token: token.to_owned(), node: node(&keys.wrap), csr }, keys)
 }
 
-async fn token(world: &World, role: Role) -> String {
+async fn token(world: &World, role: NodeRole) -> String {
     let actor = Actor::LocalOperator(NodeId(1));
     world.admission.create_join_token(actor, role, Span::hours(1)).await.unwrap()
 }
@@ -93,7 +93,7 @@ async fn what_an_api_token_is_stands_in_the_audit() {
     world.admission.create_api_token(actor, "ci", scopes, None).await.unwrap();
     let state = world.cluster.local();
     let made = state.audit().next_back().unwrap().detail.as_ref().unwrap();
-    let note = world.admission.keyring.open(Purpose::AuditDetail, &[], made).unwrap();
+    let note = world.admission.keyring.open(KeyPurpose::AuditDetail, &[], made).unwrap();
     assert_eq!(note.as_slice(), b"ci; scopes: read; never ends");
 }
 
@@ -104,7 +104,7 @@ async fn a_replacement_has_the_role_of_the_node_whose_place_it_takes() {
     let life = Span::hours(1);
     let token = world.admission.create_replacement_token(actor(), NodeId(1), life).await.unwrap();
     let grant = world.admission.admit(request(&token).0, FeatureLevel::CURRENT).await.unwrap();
-    assert_eq!((grant.node, grant.role), (NodeId(2), Role::Voter));
+    assert_eq!((grant.node, grant.role), (NodeId(2), NodeRole::Voter));
     let replacements: Vec<_> = world.cluster.local().replacements().collect();
     let id = JoinTokenText::parse(&token).unwrap().id;
     assert_eq!(replacements, [(NodeId(1), id, Some(NodeId(2)))]);
@@ -115,20 +115,20 @@ async fn a_replacement_has_the_role_of_the_node_whose_place_it_takes() {
 #[tokio::test]
 async fn a_token_admits_one_node_which_can_then_open_what_the_realm_seals() {
     let world = world().await;
-    let token = token(&world, Role::Voter).await;
+    let token = token(&world, NodeRole::Voter).await;
     let (request, keys) = request(&token);
     let grant = world.admission.admit(request.clone(), FeatureLevel::CURRENT).await.unwrap();
-    assert_eq!((grant.node, grant.role), (NodeId(2), Role::Voter));
+    assert_eq!((grant.node, grant.role), (NodeId(2), NodeRole::Voter));
     let certificate = CertificateDer::from_pem_slice(grant.certificate.as_bytes()).unwrap();
     let identity = PeerIdentity::of_certificate(&certificate).unwrap();
-    assert_eq!((identity.realm, identity.node, identity.role), (grant.realm, NodeId(2), Role::Voter));
+    assert_eq!((identity.realm, identity.node, identity.role), (grant.realm, NodeId(2), NodeRole::Voter));
     let state = world.cluster.local();
-    let until = crate::keys::authority::validity_of(&certificate).unwrap().until;
+    let until = crate::keys::ca::validity_of(&certificate).unwrap().until;
     assert_eq!(state.certificate_end(NodeId(2)), Some(until));
     let joined = Keyring::empty(Arc::new(SystemEntropy));
     joined.unwrap_from(&keys.wrap, grant.realm, state.wrap(NodeId(2)).unwrap(), 1).unwrap();
-    let sealed = world.admission.keyring.seal(Purpose::Profile, b"", b"clear").unwrap();
-    assert_eq!(joined.open(Purpose::Profile, b"", &sealed).unwrap().as_slice(), b"clear");
+    let sealed = world.admission.keyring.seal(KeyPurpose::Profile, b"", b"clear").unwrap();
+    assert_eq!(joined.open(KeyPurpose::Profile, b"", &sealed).unwrap().as_slice(), b"clear");
     assert_eq!(
         world.admission.admit(request, FeatureLevel::CURRENT).await.unwrap_err(),
         AdmissionError::TokenInvalid
@@ -138,7 +138,7 @@ async fn a_token_admits_one_node_which_can_then_open_what_the_realm_seals() {
 #[tokio::test(start_paused = true)]
 async fn a_node_that_comes_in_the_middle_of_a_rotation_waits_for_the_new_keys() {
     let world = world().await;
-    let token = token(&world, Role::Voter).await;
+    let token = token(&world, NodeRole::Voter).await;
     let care = KeyRotation {
         consensus: Arc::clone(&world.cluster) as _,
         keyring: Arc::clone(&world.admission.keyring),
@@ -164,7 +164,7 @@ async fn a_node_that_comes_in_the_middle_of_a_rotation_waits_for_the_new_keys() 
 #[tokio::test]
 async fn a_dmz_learner_gets_no_key() {
     let world = world().await;
-    let token = token(&world, Role::DmzLearner).await;
+    let token = token(&world, NodeRole::DmzLearner).await;
     let grant = world.admission.admit(request(&token).0, FeatureLevel::CURRENT).await.unwrap();
     assert_eq!(world.cluster.local().wrap(grant.node), None);
 }
@@ -172,7 +172,7 @@ async fn a_dmz_learner_gets_no_key() {
 #[tokio::test]
 async fn expired_foreign_and_malformed_tokens_are_refused_alike() {
     let world = world().await;
-    let good = token(&world, Role::Voter).await;
+    let good = token(&world, NodeRole::Voter).await;
     let mut other_secret = JoinTokenText::parse(&good).unwrap();
     other_secret.secret = TokenSecret::draw(&SystemEntropy);
     let mut unknown = JoinTokenText::parse(&good).unwrap();
@@ -193,7 +193,7 @@ async fn expired_foreign_and_malformed_tokens_are_refused_alike() {
 #[tokio::test]
 async fn a_program_that_is_too_old_for_the_realm_is_refused_and_its_token_stays_good() {
     let world = world().await;
-    let token = token(&world, Role::SiteLearner).await;
+    let token = token(&world, NodeRole::SiteLearner).await;
     let from = FeatureLevel::START;
     let asked = vec![NodeId(1)];
     let raise = Action::RaiseLevel { from, to: from.next(), asked };
@@ -208,7 +208,7 @@ async fn a_program_that_is_too_old_for_the_realm_is_refused_and_its_token_stays_
 #[tokio::test]
 async fn a_bad_request_is_named_and_does_not_use_the_token_up() {
     let world = world().await;
-    let token = token(&world, Role::Voter).await;
+    let token = token(&world, NodeRole::Voter).await;
     type Change = fn(&mut JoinRequest);
     let changes: [(&str, Change); 5] = [
         ("csr", |request| request.csr = "no PEM".to_owned()),

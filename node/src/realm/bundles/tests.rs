@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::config_tree::arbitrary;
-use crate::keys::authority::{Authority, NewAuthority};
+use crate::keys::ca::{CertificateAuthority, NewCa};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::workflow::{Activity, CustomActivity, WorkflowKind};
 use passquorum_domain::types::ids::{RealmId, WorkflowId};
@@ -13,17 +13,17 @@ use uuid::Uuid;
 
 struct Realm {
     certificate: String,
-    authority: Authority,
+    authority: CertificateAuthority,
 }
 
 impl Realm {
     fn new(id: u128) -> Self {
-        let new = NewAuthority::create(RealmId(Uuid::from_u128(id)), Timestamp(1_800_000_000_000)).unwrap();
-        let authority = Authority::open(&new.certificate, &new.key).unwrap();
+        let new = NewCa::create(RealmId(Uuid::from_u128(id)), Timestamp(1_800_000_000_000)).unwrap();
+        let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
         Self { certificate: new.certificate, authority }
     }
 
-    fn fingerprint(&self) -> Fingerprint {
+    fn fingerprint(&self) -> CaFingerprint {
         signer_of_pem(&self.certificate).unwrap().fingerprint
     }
 
@@ -32,18 +32,18 @@ impl Realm {
     }
 
     fn write_all(&self, contents: &BundledWorkflows) -> String {
-        let sign = |text: &str| Ok(self.authority.sign_text(PURPOSE, text).unwrap());
+        let sign = |text: &str| Ok(self.authority.sign_text(SIGNATURE_PURPOSE, text).unwrap());
         write(contents, &self.certificate, sign).unwrap()
     }
 
     /// Signs any text as if it contained workflows.
     fn sign(&self, contents: &str, purpose: &str) -> String {
         let value = STANDARD.encode(self.authority.sign_text(purpose, contents).unwrap());
-        let signature = Signature { certificate: self.certificate.clone(), value };
+        let signature = BundleSignature { certificate: self.certificate.clone(), value };
         [contents, &to_text("", &SignatureFile { signature }).unwrap()].concat()
     }
 
-    fn read(&self, text: &str) -> Result<Bundle, BundleError> {
+    fn read(&self, text: &str) -> Result<SignedBundle, BundleError> {
         read(text, |signer| signer.fingerprint == self.fingerprint())
     }
 }
@@ -83,7 +83,7 @@ proptest! {
         prop_assert!(text.parse::<toml::Table>().is_ok(), "the whole is TOML: {text}");
         let read = TEST.read(&text).map_err(|error| TestCaseError::fail(format!("{error}: {text}")))?;
         prop_assert_eq!(read.contents, contents);
-        prop_assert!(matches!(PRODUCTION.read(&text), Err(BundleError::Stranger(_))));
+        prop_assert!(matches!(PRODUCTION.read(&text), Err(BundleError::UntrustedSigner(_))));
     }
 
     #[test]
@@ -95,7 +95,7 @@ proptest! {
         // Some bytes of the signature section have no meaning, such as line breaks in the certificate.
         let told = |text: &str| TEST.read(text).map(|read| read.contents.workflows);
         if let Ok(changed) = String::from_utf8(changed) {
-            let signed = text.rfind(SIGNATURE).unwrap();
+            let signed = text.rfind(SIGNATURE_MARKER).unwrap();
             prop_assert!(told(&changed).is_err() || (place > signed && told(&changed) == Ok(workflows())));
         }
         if text.is_char_boundary(place) {
@@ -122,35 +122,35 @@ fn people_can_read_and_compare_it() {
 fn each_way_to_pass_something_else_off_is_told() {
     let text = TEST.write(&workflows());
     let why = |text: &str| TEST.read(text).unwrap_err();
-    assert_eq!(why(&text.replace("new_badge", "old_badge")), BundleError::Changed);
+    assert_eq!(why(&text.replace("new_badge", "old_badge")), BundleError::BadSignature);
     assert_eq!(
         why(&text.replace('\n', "\r\n")),
-        BundleError::Changed,
+        BundleError::BadSignature,
         "different line ends are reported as a change"
     );
     assert_eq!(why(&text[..text.len() / 2]), BundleError::Unsigned);
     assert_eq!(why(""), BundleError::Unsigned);
-    let (contents, signature) = text.split_at(text.rfind(SIGNATURE).unwrap() + 1);
+    let (contents, signature) = text.split_at(text.rfind(SIGNATURE_MARKER).unwrap() + 1);
     assert_eq!(why(contents), BundleError::Unsigned);
     assert_eq!(why(&format!("{text}more = 1\n")), BundleError::Unsigned);
     // Another realm's certificate with this realm's signature, and the reverse.
     let foreign = signature.replace(TEST.certificate.trim(), PRODUCTION.certificate.trim());
     assert_ne!(foreign, signature);
-    assert_eq!(why(&format!("{contents}{foreign}")), BundleError::Changed);
-    assert_eq!(why(&TEST.sign(contents, "something else")), BundleError::Changed);
-    assert!(TEST.read(&TEST.sign(contents, PURPOSE)).is_ok());
+    assert_eq!(why(&format!("{contents}{foreign}")), BundleError::BadSignature);
+    assert_eq!(why(&TEST.sign(contents, "something else")), BundleError::BadSignature);
+    assert!(TEST.read(&TEST.sign(contents, SIGNATURE_PURPOSE)).is_ok());
     // A second signature below a signed text covers both.
-    let stacked = PRODUCTION.sign(&format!("{text}\n"), PURPOSE);
+    let stacked = PRODUCTION.sign(&format!("{text}\n"), SIGNATURE_PURPOSE);
     assert!(
-        matches!(why(&stacked), BundleError::Stranger(signer) if signer.fingerprint == PRODUCTION.fingerprint())
+        matches!(why(&stacked), BundleError::UntrustedSigner(signer) if signer.fingerprint == PRODUCTION.fingerprint())
     );
 }
 
 #[test]
 fn what_is_signed_and_cannot_be_read_is_named_with_its_line() {
     let text = TEST.write(&workflows());
-    let contents = &text[..=text.rfind(SIGNATURE).unwrap()];
-    let why = |contents: &str| TEST.read(&TEST.sign(contents, PURPOSE)).unwrap_err().to_string();
+    let contents = &text[..=text.rfind(SIGNATURE_MARKER).unwrap()];
+    let why = |contents: &str| TEST.read(&TEST.sign(contents, SIGNATURE_PURPOSE)).unwrap_err().to_string();
     let unknown = why(&contents.replacen("enabled", "colour = \"blue\"\nenabled", 1));
     assert!(unknown.starts_with("its contents:") && unknown.contains("unknown field `colour`"), "{unknown}");
     let newer = why(&contents.replacen("format = 1", "format = 2", 1));

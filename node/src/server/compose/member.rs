@@ -2,11 +2,11 @@
 
 use super::StartError;
 use crate::config::NodeConfig;
-use crate::host::env::Env;
-use passquorum_domain::state::instance::Role;
-use passquorum_domain::types::feature_level::RealmTooOld;
+use crate::host::env::NodeEnv;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::feature_level::RealmTooOldError;
 use passquorum_domain::types::storage_engine::StorageEngine;
-use passquorum_raft::{Cluster, ClusterSettings, PeerTls, Store, Tuning};
+use passquorum_raft::{Cluster, ClusterSettings, MemberStore, PeerTls, RaftTuning};
 use passquorum_storage::EngineKind;
 use std::sync::Arc;
 
@@ -14,31 +14,31 @@ use std::sync::Arc;
 pub async fn start_cluster(
     config: &NodeConfig,
     tls: Arc<PeerTls>,
-    env: &Env,
+    env: &NodeEnv,
 ) -> Result<Arc<Cluster>, StartError> {
     let identity = tls.identity();
     let engine = match config.engine {
         Some(StorageEngine::Sled) => EngineKind::Sled,
         Some(StorageEngine::Journal) | None => EngineKind::Journal,
     };
-    let store = Store::open(&config.data.store(), engine)?;
+    let store = MemberStore::open(&config.data.store(), engine)?;
     check_age(&store)?;
     let settings = ClusterSettings {
         node: identity.node,
         listen: config.cluster_listen.as_ref().unwrap_or(&config.cluster_address).to_string(),
-        tuning: Tuning {
+        tuning: RaftTuning {
             heartbeat: config.timing.heartbeat,
             election_min: config.timing.election_min,
             election_max: config.timing.election_max,
-            patience: Tuning::default().patience.max(config.timing.election_max.saturating_mul(3)),
+            patience: RaftTuning::default().patience.max(config.timing.election_max.saturating_mul(3)),
             stabilisation: config.voters.stabilisation,
             dead_voter_after: config.voters.dead_voter_after,
             dead_learner_after: config.voters.dead_learner_after,
             fewest_voters: config.voters.fewest,
-            ..Tuning::default()
+            ..RaftTuning::default()
         },
         address: config.cluster_address.clone(),
-        elections: identity.role == Role::Voter,
+        elections: identity.role == NodeRole::Voter,
     };
     let clock = Arc::clone(&env.clock);
     Ok(Cluster::start(settings, store, Arc::clone(&env.net), tls, clock).await?)
@@ -46,7 +46,7 @@ pub async fn start_cluster(
 
 /// Refuses a realm from before the first release. A realm that is being created, or whose log is still being read,
 /// gets its level from the entries that follow.
-fn check_age(store: &Store) -> Result<(), RealmTooOld> {
+fn check_age(store: &MemberStore) -> Result<(), RealmTooOldError> {
     let published = store.state.subscribe();
     let published = published.borrow();
     if store.log.last_log_id() > published.last_applied {

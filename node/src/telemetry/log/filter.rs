@@ -7,7 +7,7 @@
 use crate::config::LogSettings;
 use crate::telemetry::component::target;
 use crate::telemetry::otlp;
-use passquorum_domain::config::log_rule::{Component, LogRule, level_of};
+use passquorum_domain::config::log_rule::{LogComponent, LogRule, level_of};
 use passquorum_domain::types::ids::NodeId;
 use tracing::level_filters::LevelFilter;
 use tracing_subscriber::EnvFilter;
@@ -15,7 +15,7 @@ use tracing_subscriber::filter::Directive;
 
 /// These targets log every attempt to reach a node that is down, five times a second. `passquorum_raft` logs once
 /// that the node is down, and the node itself logs why it stopped.
-const TRIES: [&str; 2] = ["openraft::replication", "openraft::core::raft_core"];
+const NOISY_TARGETS: [&str; 2] = ["openraft::replication", "openraft::core::raft_core"];
 
 /// A parsed filter.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -67,19 +67,19 @@ impl LogFilter {
     pub(crate) fn with_rules(&self, rules: &[LogRule], node: NodeId, traces: bool) -> EnvFilter {
         let mut openraft = self.openraft;
         let mut text = self.text.clone();
-        for component in Component::ALL {
+        for component in LogComponent::ALL {
             if let Some(level) = level_of(rules, node, component).map(|level| level.as_str()) {
                 text.push_str(&format!(",{}={level}", target(component)));
-                if component == Component::Openraft {
+                if component == LogComponent::Openraft {
                     openraft = level.parse().unwrap_or(openraft);
                 }
             }
         }
         if openraft < LevelFilter::DEBUG {
-            let quiet = TRIES.map(|part| format!("{part}=off"));
+            let quiet = NOISY_TARGETS.map(|part| format!("{part}=off"));
             text = format!("{},{text}", quiet.join(","));
         }
-        text.push_str(&format!(",{}={}", otlp::TRACE, if traces { "info" } else { "off" }));
+        text.push_str(&format!(",{}={}", otlp::TRACE_TARGET, if traces { "info" } else { "off" }));
         EnvFilter::try_new(text).unwrap_or_else(|_| EnvFilter::new(LogSettings::default().filter))
     }
 }
@@ -123,16 +123,16 @@ fn alone(word: &str, problems: &mut Vec<String>) -> Option<String> {
 
 /// Whether a target belongs to a component of this program, or several of them begin with it.
 fn is_own(name: &str) -> bool {
-    Component::ALL.map(target).iter().any(|own| own.starts_with(name) || name.starts_with(own))
+    LogComponent::ALL.map(target).iter().any(|own| own.starts_with(name) || name.starts_with(own))
 }
 
 /// Parses a target with its level.
 fn part(of: &str, how_much: &str, word: &str, problems: &mut Vec<String>) -> Option<String> {
     let level = level(how_much)?;
-    let own = Component::ALL.into_iter().find(|component| component.as_str() == of).map(target);
+    let own = LogComponent::ALL.into_iter().find(|component| component.as_str() == of).map(target);
     let of = own.map_or_else(|| of.replace('-', "_"), str::to_owned);
     if of.starts_with("passquorum") && !is_own(&of) {
-        let known = Component::ALL.map(target).join(", ");
+        let known = LogComponent::ALL.map(target).join(", ");
         problems.push(format!("`{word}`: there is no component {of}; the components are: {known}"));
     }
     let read = format!("{of}={level}");

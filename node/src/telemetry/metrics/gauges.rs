@@ -2,22 +2,22 @@
 
 use super::{Metrics, process};
 use crate::host::data_dir::DataDir;
-use crate::telemetry::health::Health;
+use crate::telemetry::health::HealthChecker;
 use crate::telemetry::log_file;
-use crate::telemetry::otlp::{self, Count, Signal};
+use crate::telemetry::otlp::{self, ExportOutcome, OtlpSignal};
 use metrics::{counter, describe_counter, describe_gauge, gauge, with_local_recorder};
 use metrics_exporter_prometheus::PrometheusBuilder;
 use passquorum_ad_sync::mirror::MirrorStatus;
 use passquorum_domain::ports::MemberRole;
 use passquorum_domain::projections::controllers::DomainControllers;
-use passquorum_domain::rate_limit::Limit;
-use passquorum_domain::state::State;
-use passquorum_domain::state::controllers::Enforcement;
-use passquorum_domain::state::webhook::WebhookStanding;
+use passquorum_domain::rate_limit::LimitKind;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::controllers::EnforcementStatus;
+use passquorum_domain::state::webhook::WebhookStatus;
 use passquorum_domain::types::time::Timestamp;
 use std::collections::BTreeMap;
 
-const HELP: [(&str, &str); 44] = [
+const GAUGE_HELP: [(&str, &str); 44] = [
     ("pq_build_info", "Always 1; the label is the program's version."),
     ("pq_ready", "1 when the node should get traffic, as /ready says."),
     ("pq_raft_term", "The Raft term."),
@@ -89,26 +89,26 @@ const HELP: [(&str, &str); 44] = [
 ];
 
 /// What a scrape reads apart from the node's health.
-pub(crate) struct Surroundings {
+pub(crate) struct ScrapeContext {
     pub(crate) data: DataDir,
     /// When the node started.
     pub(crate) started: Timestamp,
 }
 
 /// All metrics in the text format of Prometheus.
-pub(crate) fn render(metrics: &Metrics, health: &Health, around: &Surroundings) -> String {
-    for limit in Limit::ALL {
+pub(crate) fn render(metrics: &Metrics, health: &HealthChecker, around: &ScrapeContext) -> String {
+    for limit in LimitKind::ALL {
         metrics.set_counter("pq_refused_total", &[("limit", limit.as_str())], health.refusals().count(limit));
     }
     metrics.set_counter("pq_log_lines_lost_total", &[], log_file::lines_lost());
-    for signal in Signal::ALL {
+    for signal in OtlpSignal::ALL {
         let labels = [("signal", signal.as_str())];
-        metrics.set_counter("pq_otlp_sent_total", &labels, otlp::count(signal, Count::Sent));
-        metrics.set_counter("pq_otlp_dropped_total", &labels, otlp::count(signal, Count::Dropped));
+        metrics.set_counter("pq_otlp_sent_total", &labels, otlp::count(signal, ExportOutcome::Sent));
+        metrics.set_counter("pq_otlp_dropped_total", &labels, otlp::count(signal, ExportOutcome::Dropped));
     }
     let recorder = PrometheusBuilder::new().build_recorder();
     with_local_recorder(&recorder, || {
-        HELP.into_iter().for_each(|(name, help)| describe_gauge!(name, help));
+        GAUGE_HELP.into_iter().for_each(|(name, help)| describe_gauge!(name, help));
         describe_counter!(
             "pq_audit_records_total",
             "Audit records since the realm was created; equal on all nodes that have applied the same entries."
@@ -119,7 +119,7 @@ pub(crate) fn render(metrics: &Metrics, health: &Health, around: &Surroundings) 
     format!("{}{}", metrics.render(), recorder.handle().render())
 }
 
-fn consensus(health: &Health) {
+fn consensus(health: &HealthChecker) {
     let seen = health.status();
     let status = &seen.cluster;
     let own = status.members.iter().find(|member| member.id == status.node);
@@ -184,15 +184,15 @@ fn controllers(DomainControllers { domain, status }: &DomainControllers) {
     for controller in &status.controllers {
         let name = || controller.name.clone();
         gauge!("pq_controller_agent_runs", "controller" => name()).set(u8::from(controller.agent_runs));
-        for state in Enforcement::ALL {
+        for state in EnforcementStatus::ALL {
             let is_in_it = u8::from(state == controller.enforcement);
             gauge!("pq_controller_state", "controller" => name(), "state" => state.name()).set(is_in_it);
         }
     }
 }
 
-fn webhooks(state: &State) {
-    for WebhookStanding { webhook, progress, waiting } in state.webhooks() {
+fn webhooks(state: &RealmState) {
+    for WebhookStatus { webhook, progress, waiting } in state.webhooks() {
         let name = || webhook.name.clone();
         gauge!("pq_webhook_waiting", "webhook" => name()).set(as_gauge(waiting as u64));
         let is_failing = u64::from(waiting > 0 && progress.trouble().is_some());
@@ -204,7 +204,7 @@ fn webhooks(state: &State) {
 }
 
 /// The last count of users, and when each daily task last finished.
-fn users(state: &State) {
+fn users(state: &RealmState) {
     let mut ended: BTreeMap<&'static str, Timestamp> = BTreeMap::new();
     for (task, record) in state.tasks() {
         if let Some(end) = record.run.as_ref().and_then(|run| run.ended_at) {
@@ -231,7 +231,7 @@ fn users(state: &State) {
     }
 }
 
-fn host(around: &Surroundings) {
+fn host(around: &ScrapeContext) {
     gauge!("pq_build_info", "version" => env!("CARGO_PKG_VERSION")).set(1.0);
     gauge!("process_start_time_seconds").set(as_seconds(around.started));
     if let Some((free, all)) = process::disk(around.data.path()) {

@@ -1,11 +1,11 @@
 //! Sends one request to the collector, and interprets the answer.
 
-use super::queue::Signal;
+use super::queue::OtlpSignal;
 use crate::config::OtlpSettings;
 use crate::host::bounded_file;
 use crate::host::secret_file::{self, SecretFileError};
-use crate::http::client::{self, SendError, Server, TrustError};
-use crate::http::connection::{Answer, AskError};
+use crate::http::client::{self, HttpEndpoint, SendError, TrustError};
+use crate::http::connection::{HttpRequestError, StreamingResponse};
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use rustls::RootCertStore;
 use std::io;
@@ -16,9 +16,9 @@ use zeroize::Zeroizing;
 /// The time limit from connecting to the end of the answer.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// The most bytes that are read of an answer.
-const ANSWER_SIZE: usize = 64 * 1024;
+const MAX_RESPONSE_BYTES: usize = 64 * 1024;
 /// Headers that the client sets itself.
-const OWN_HEADERS: [HeaderName; 4] =
+const RESERVED_HEADERS: [HeaderName; 4] =
     [header::HOST, header::CONTENT_TYPE, header::CONTENT_LENGTH, header::TRANSFER_ENCODING];
 
 /// Why the settings cannot be used.
@@ -37,12 +37,12 @@ pub enum CollectorError {
         why: &'static str,
     },
     #[error("otlp.ca: {path}: {why}")]
-    Authorities { path: PathBuf, why: String },
+    CaFile { path: PathBuf, why: String },
     /// The host has no certificate authorities.
     #[error(
         "otlp.endpoint: this host has no certificate authorities to check the server's certificate ({0}); name a file in otlp.ca"
     )]
-    NoAuthorities(String),
+    NoSystemRoots(String),
     /// The host name is not valid, or TLS cannot be set up.
     #[error("otlp.endpoint: {0}")]
     Tls(String),
@@ -57,7 +57,7 @@ pub(super) enum PostError {
     #[error("{0}")]
     Send(#[from] SendError),
     #[error("it did not answer within {} s", REQUEST_TIMEOUT.as_secs())]
-    Silent,
+    Timeout,
     /// The collector does not accept records at the moment.
     #[error("it answered {0}")]
     Busy(StatusCode, Option<Duration>),
@@ -81,19 +81,19 @@ impl PostError {
     }
 }
 
-pub(super) struct Collector {
+pub(super) struct CollectorClient {
     settings: OtlpSettings,
     headers: HeaderMap,
-    server: Server,
+    server: HttpEndpoint,
 }
 
-impl Collector {
+impl CollectorClient {
     /// Reads the files in the settings.
     pub(super) fn new(settings: &OtlpSettings) -> Result<Self, CollectorError> {
         let headers = settings.headers.as_deref().map(read_headers).transpose()?.unwrap_or_default();
         let trusted = settings.endpoint.is_secure().then(|| trusted(settings)).transpose()?;
         let (host, port) = settings.endpoint.address();
-        let server = Server::new(host, port, trusted);
+        let server = HttpEndpoint::new(host, port, trusted);
         let server = server.map_err(|error| CollectorError::Tls(error.to_string()))?;
         Ok(Self { settings: settings.clone(), headers, server })
     }
@@ -103,11 +103,13 @@ impl Collector {
     }
 
     /// Sends a batch and returns the collector's answer in protobuf.
-    pub(super) async fn post(&self, signal: Signal, batch: Vec<u8>) -> Result<Vec<u8>, PostError> {
-        tokio::time::timeout(REQUEST_TIMEOUT, self.ask(signal, batch)).await.unwrap_or(Err(PostError::Silent))
+    pub(super) async fn post(&self, signal: OtlpSignal, batch: Vec<u8>) -> Result<Vec<u8>, PostError> {
+        tokio::time::timeout(REQUEST_TIMEOUT, self.ask(signal, batch))
+            .await
+            .unwrap_or(Err(PostError::Timeout))
     }
 
-    async fn ask(&self, signal: Signal, batch: Vec<u8>) -> Result<Vec<u8>, PostError> {
+    async fn ask(&self, signal: OtlpSignal, batch: Vec<u8>) -> Result<Vec<u8>, PostError> {
         let (host, path) = self.settings.endpoint.parts(&format!("/v1/{}", signal.as_str()));
         let mut headers = self.headers.clone();
         headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("application/x-protobuf"));
@@ -125,11 +127,11 @@ impl Collector {
     }
 }
 
-async fn start_of(mut answer: Answer) -> Result<Vec<u8>, AskError> {
+async fn start_of(mut answer: StreamingResponse) -> Result<Vec<u8>, HttpRequestError> {
     let mut body = Vec::new();
     while let Some(piece) = answer.piece().await? {
         body.extend(piece);
-        if body.len() > ANSWER_SIZE {
+        if body.len() > MAX_RESPONSE_BYTES {
             break;
         }
     }
@@ -165,7 +167,7 @@ fn header_of(line: &[u8]) -> Result<(HeaderName, HeaderValue), &'static str> {
     let name = HeaderName::from_bytes(name.trim_ascii()).map_err(|_| usual)?;
     let value = value.strip_prefix(b":").unwrap_or(value).trim_ascii();
     let mut value = HeaderValue::from_bytes(value).map_err(|_| usual)?;
-    if OWN_HEADERS.contains(&name) {
+    if RESERVED_HEADERS.contains(&name) {
         return Err("the node sets this header itself");
     }
     value.set_sensitive(true);
@@ -176,11 +178,11 @@ fn header_of(line: &[u8]) -> Result<(HeaderName, HeaderValue), &'static str> {
 fn trusted(settings: &OtlpSettings) -> Result<RootCertStore, CollectorError> {
     let Some(path) = &settings.ca else {
         return client::host_authorities().map_err(|error| match error {
-            TrustError::NoneOnHost(why) => CollectorError::NoAuthorities(why),
+            TrustError::NoSystemRoots(why) => CollectorError::NoSystemRoots(why),
             other => CollectorError::Tls(other.to_string()),
         });
     };
-    let bad = |why: String| CollectorError::Authorities { path: path.clone(), why };
+    let bad = |why: String| CollectorError::CaFile { path: path.clone(), why };
     let pem = bounded_file::read(path).map_err(|error| bad(error.to_string()))?;
     client::authorities(&pem).map_err(|error| bad(error.to_string()))
 }
@@ -188,7 +190,7 @@ fn trusted(settings: &OtlpSettings) -> Result<RootCertStore, CollectorError> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::config::Signals;
+    use crate::config::OtlpSignals;
     use crate::http::client::tests::server_of;
     use std::os::unix::fs::PermissionsExt as _;
     use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -200,7 +202,7 @@ mod tests {
             endpoint: endpoint.parse().unwrap(),
             ca: None,
             headers: None,
-            send: Signals::default(),
+            send: OtlpSignals::default(),
         }
     }
 
@@ -216,16 +218,16 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let mut settings = settings("http://collector");
         settings.headers = file(folder.path(), "open", 0o640, "Authorization: Bearer s3cret");
-        assert!(matches!(Collector::new(&settings), Err(CollectorError::HeadersFile(_))));
+        assert!(matches!(CollectorClient::new(&settings), Err(CollectorError::HeadersFile(_))));
         settings.headers =
             file(folder.path(), "good", 0o600, "# ours\n\nAuthorization:  Bearer a:b \r\nX-Scope: 7\n");
-        let collector = Collector::new(&settings).ok().unwrap();
+        let collector = CollectorClient::new(&settings).ok().unwrap();
         assert_eq!(collector.headers["authorization"], "Bearer a:b");
         assert_eq!(collector.headers["x-scope"], "7");
         assert!(!format!("{:?}", collector.headers).contains("Bearer"));
         for text in ["X: 1\ns3cret", "X: 1\nHost: s3cret", "X: 1\ns3 cret: s3cret", "X: 1\n: s3cret"] {
             settings.headers = file(folder.path(), "bad", 0o600, text);
-            let error = Collector::new(&settings).err().unwrap().to_string();
+            let error = CollectorClient::new(&settings).err().unwrap().to_string();
             assert!(error.contains("line 2") && !error.contains("s3cret"), "{error}");
         }
     }
@@ -235,9 +237,9 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let mut settings = settings("https://collector");
         settings.ca = file(folder.path(), "ca.pem", 0o644, "no certificate");
-        assert!(matches!(Collector::new(&settings), Err(CollectorError::Authorities { .. })));
+        assert!(matches!(CollectorClient::new(&settings), Err(CollectorError::CaFile { .. })));
         settings.ca = Some("/nowhere/ca.pem".into());
-        assert!(matches!(Collector::new(&settings), Err(CollectorError::Authorities { .. })));
+        assert!(matches!(CollectorClient::new(&settings), Err(CollectorError::CaFile { .. })));
     }
 
     /// Answers one request over TLS, if the client trusts the certificate, and returns the request.
@@ -262,8 +264,8 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let mut settings = settings(&format!("https://127.0.0.1:{port}/base"));
         settings.ca = file(folder.path(), "ca.pem", 0o644, &certificate);
-        let collector = Collector::new(&settings).ok().unwrap();
-        let answered = collector.post(Signal::Traces, b"the batch".to_vec()).await;
+        let collector = CollectorClient::new(&settings).ok().unwrap();
+        let answered = collector.post(OtlpSignal::Traces, b"the batch".to_vec()).await;
         (answered, served.await.unwrap())
     }
 

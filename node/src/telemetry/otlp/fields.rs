@@ -7,22 +7,22 @@ use std::fmt::{self, Write as _};
 use tracing::field::{Field, Visit};
 
 /// The size limit for all fields of a record, in bytes.
-const ROOM: usize = 16 * 1024;
-const MOST_FIELDS: usize = 64;
+const MAX_RECORD_BYTES: usize = 16 * 1024;
+const MAX_FIELDS: usize = 64;
 /// The name of the text field of an event in `tracing`.
-const TEXT: &str = "message";
+const MESSAGE_FIELD: &str = "message";
 
 #[derive(Debug)]
-pub(super) struct Fields {
+pub(super) struct FieldVisitor {
     room: usize,
     pub(super) text: Option<String>,
     pub(super) attributes: Vec<KeyValue>,
     pub(super) left_out: u32,
 }
 
-impl Default for Fields {
+impl Default for FieldVisitor {
     fn default() -> Self {
-        Self { room: ROOM, text: None, attributes: Vec::new(), left_out: 0 }
+        Self { room: MAX_RECORD_BYTES, text: None, attributes: Vec::new(), left_out: 0 }
     }
 }
 
@@ -30,13 +30,13 @@ pub(super) fn attribute(key: &str, value: Value) -> KeyValue {
     KeyValue { key: key.to_owned(), value: Some(AnyValue { value: Some(value) }), ..KeyValue::default() }
 }
 
-impl Fields {
+impl FieldVisitor {
     /// Adds a field. If it exists, it gets the new value.
     pub(super) fn put(&mut self, key: &str, value: Value) {
         let new = attribute(key, value);
         if let Some(old) = self.attributes.iter_mut().find(|old| old.key == key) {
             *old = new;
-        } else if self.attributes.len() < MOST_FIELDS && self.room > 0 {
+        } else if self.attributes.len() < MAX_FIELDS && self.room > 0 {
             self.room = self.room.saturating_sub(key.len());
             self.attributes.push(new);
         } else {
@@ -58,10 +58,10 @@ impl Fields {
             self.left_out += 1;
             return;
         }
-        let mut text = Cut { text: String::new(), room: self.room };
+        let mut text = TruncatingWriter { text: String::new(), room: self.room };
         // Only a full buffer makes this fail, and then the text is cut.
         let _ = text.write_fmt(value);
-        if field.name() == TEXT {
+        if field.name() == MESSAGE_FIELD {
             self.text = Some(text.text);
         } else {
             self.put(field.name(), Value::StringValue(text.text));
@@ -70,7 +70,7 @@ impl Fields {
     }
 }
 
-impl Visit for Fields {
+impl Visit for FieldVisitor {
     fn record_i64(&mut self, field: &Field, value: i64) {
         self.put(field.name(), Value::IntValue(value));
     }
@@ -100,12 +100,12 @@ impl Visit for Fields {
 }
 
 /// Accepts text until its space is used up, without splitting a character.
-struct Cut {
+struct TruncatingWriter {
     text: String,
     room: usize,
 }
 
-impl fmt::Write for Cut {
+impl fmt::Write for TruncatingWriter {
     fn write_str(&mut self, more: &str) -> fmt::Result {
         let fits = more.floor_char_boundary(self.room);
         self.text.push_str(more.get(..fits).unwrap_or_default());
@@ -121,7 +121,7 @@ mod tests {
     use tracing::span::{Attributes, Id, Record};
     use tracing::{Event, Metadata, Subscriber};
 
-    struct Reads(tokio::sync::mpsc::UnboundedSender<Fields>);
+    struct Reads(tokio::sync::mpsc::UnboundedSender<FieldVisitor>);
 
     impl Subscriber for Reads {
         fn enabled(&self, _: &Metadata<'_>) -> bool {
@@ -133,7 +133,7 @@ mod tests {
         fn record(&self, _: &Id, _: &Record<'_>) {}
         fn record_follows_from(&self, _: &Id, _: &Id) {}
         fn event(&self, event: &Event<'_>) {
-            let mut fields = Fields::default();
+            let mut fields = FieldVisitor::default();
             event.record(&mut fields);
             let _ = self.0.send(fields);
         }
@@ -141,13 +141,13 @@ mod tests {
         fn exit(&self, _: &Id) {}
     }
 
-    fn read(log: impl FnOnce()) -> Fields {
+    fn read(log: impl FnOnce()) -> FieldVisitor {
         let (sender, mut fields) = tokio::sync::mpsc::unbounded_channel();
         tracing::subscriber::with_default(Reads(sender), log);
         fields.try_recv().unwrap()
     }
 
-    fn value<'a>(fields: &'a Fields, key: &str) -> &'a Value {
+    fn value<'a>(fields: &'a FieldVisitor, key: &str) -> &'a Value {
         let found = fields.attributes.iter().find(|one| one.key == key).unwrap();
         found.value.as_ref().unwrap().value.as_ref().unwrap()
     }
@@ -178,10 +178,10 @@ mod tests {
 
     #[test]
     fn a_record_takes_no_more_than_its_room_and_says_what_it_left_out() {
-        let long = "é".repeat(ROOM);
+        let long = "é".repeat(MAX_RECORD_BYTES);
         let fields = read(|| tracing::info!(long, more = 1, "text"));
         let Value::StringValue(kept) = value(&fields, "long") else { panic!("no text") };
-        assert!(kept.len() <= ROOM && kept.len() > ROOM - 100, "{}", kept.len());
+        assert!(kept.len() <= MAX_RECORD_BYTES && kept.len() > MAX_RECORD_BYTES - 100, "{}", kept.len());
         assert_eq!((fields.left_out, fields.attributes.len()), (1, 1));
     }
 }

@@ -1,9 +1,9 @@
 //! Converts log events and trace spans to records of the protocol.
 
-use super::TRACE;
-use super::fields::Fields;
-use super::queue::{OtlpRecord, Outbox};
-use crate::config::Signals;
+use super::TRACE_TARGET;
+use super::fields::FieldVisitor;
+use super::queue::{OtlpRecord, QueueSenders};
+use crate::config::OtlpSignals;
 use crate::telemetry::component::component_of;
 use opentelemetry_proto::tonic::common::v1::AnyValue;
 use opentelemetry_proto::tonic::common::v1::any_value::Value;
@@ -20,9 +20,9 @@ use tracing_subscriber::layer::Context;
 use tracing_subscriber::registry::LookupSpan;
 
 /// The span field with the kind: `server` or `client`. Without it the span is internal.
-const KIND: &str = "kind";
+const KIND_FIELD: &str = "kind";
 /// The span field with an error. A span that has it has failed.
-const ERROR: &str = "error";
+const ERROR_FIELD: &str = "error";
 
 thread_local! {
     static LEFT_OUT: Cell<bool> = const { Cell::new(false) };
@@ -36,12 +36,12 @@ pub(super) fn leave_this_thread_out() {
 /// Passes events and spans on to the queue.
 #[derive(Debug)]
 pub(crate) struct OtlpLayer {
-    outbox: Outbox,
-    send: Signals,
+    outbox: QueueSenders,
+    send: OtlpSignals,
 }
 
 impl OtlpLayer {
-    pub(super) fn new(outbox: Outbox, send: Signals) -> Self {
+    pub(super) fn new(outbox: QueueSenders, send: OtlpSignals) -> Self {
         Self { outbox, send }
     }
 }
@@ -49,7 +49,7 @@ impl OtlpLayer {
 /// A span that has not ended yet.
 struct OpenSpan {
     span: Span,
-    fields: Fields,
+    fields: FieldVisitor,
 }
 
 fn now() -> u64 {
@@ -70,11 +70,11 @@ fn severity(level: Level) -> SeverityNumber {
 impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for OtlpLayer {
     fn on_new_span(&self, attributes: &Attributes<'_>, id: &Id, context: Context<'_, S>) {
         let Some(span) =
-            context.span(id).filter(|span| self.send.traces && span.metadata().target() == TRACE)
+            context.span(id).filter(|span| self.send.traces && span.metadata().target() == TRACE_TARGET)
         else {
             return;
         };
-        let mut fields = Fields::default();
+        let mut fields = FieldVisitor::default();
         attributes.record(&mut fields);
         let mut new = Span {
             span_id: rand::random::<[u8; 8]>().to_vec(),
@@ -104,12 +104,13 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for OtlpLayer {
             return;
         };
         let OpenSpan { mut span, mut fields } = open;
-        span.kind = match fields.take(KIND).as_deref() {
+        span.kind = match fields.take(KIND_FIELD).as_deref() {
             Some("server") => SpanKind::Server,
             Some("client") => SpanKind::Client,
             _ => SpanKind::Internal,
         } as i32;
-        span.status = fields.take(ERROR).map(|message| Status { message, code: StatusCode::Error as i32 });
+        span.status =
+            fields.take(ERROR_FIELD).map(|message| Status { message, code: StatusCode::Error as i32 });
         span.end_time_unix_nano = now();
         span.attributes = fields.attributes;
         span.dropped_attributes_count = fields.left_out;
@@ -120,7 +121,7 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for OtlpLayer {
         if !self.send.logs || LEFT_OUT.get() {
             return;
         }
-        let mut fields = Fields::default();
+        let mut fields = FieldVisitor::default();
         event.record(&mut fields);
         let metadata = event.metadata();
         if let Some(component) = component_of(metadata.target()) {
@@ -151,14 +152,14 @@ impl<S: Subscriber + for<'a> LookupSpan<'a>> Layer<S> for OtlpLayer {
 
 #[cfg(test)]
 mod tests {
-    use super::super::queue::{self, Counts};
+    use super::super::queue::{self, ExportCounters};
     use super::*;
     use std::sync::Arc;
     use tracing_subscriber::layer::SubscriberExt as _;
 
     /// The records that a function produces: the log first, then traces.
-    fn heard(send: Signals, act: impl FnOnce()) -> Vec<OtlpRecord> {
-        let (outbox, mut inboxes) = queue::channel(Arc::new(Counts::default()));
+    fn heard(send: OtlpSignals, act: impl FnOnce()) -> Vec<OtlpRecord> {
+        let (outbox, mut inboxes) = queue::channel(Arc::new(ExportCounters::default()));
         let subscriber = tracing_subscriber::registry().with(OtlpLayer::new(outbox, send));
         tracing::subscriber::with_default(subscriber, act);
         let queues = [&mut inboxes.logs, &mut inboxes.traces].into_iter();
@@ -166,12 +167,11 @@ mod tests {
     }
 
     fn act() {
-        let request =
-            tracing::info_span!(target: TRACE, "request", kind = "server", error = tracing::field::Empty);
+        let request = tracing::info_span!(target: TRACE_TARGET, "request", kind = "server", error = tracing::field::Empty);
         request.in_scope(|| {
             let other = tracing::info_span!("of the library");
             other.in_scope(|| {
-                tracing::info_span!(target: TRACE, "propose").in_scope(|| {
+                tracing::info_span!(target: TRACE_TARGET, "propose").in_scope(|| {
                     tracing::warn!(target: "passquorum_raft::election", "inside");
                 });
             });
@@ -183,7 +183,7 @@ mod tests {
 
     #[test]
     fn a_span_is_its_parents_child_and_a_record_says_in_which_span_it_was() {
-        let items = heard(Signals::default(), act);
+        let items = heard(OtlpSignals::default(), act);
         let [
             OtlpRecord::Log(inside),
             OtlpRecord::Log(outside),
@@ -214,13 +214,13 @@ mod tests {
 
     #[test]
     fn only_what_was_asked_for_is_handed_over_and_nothing_of_the_thread_that_sends() {
-        let logs = heard(Signals { logs: true, traces: false }, act);
+        let logs = heard(OtlpSignals { logs: true, traces: false }, act);
         assert!(matches!(logs.as_slice(), [OtlpRecord::Log(_), OtlpRecord::Log(_)]), "{logs:?}");
-        let traces = heard(Signals { logs: false, traces: true }, act);
+        let traces = heard(OtlpSignals { logs: false, traces: true }, act);
         assert!(matches!(traces.as_slice(), [OtlpRecord::Span(_), OtlpRecord::Span(_)]), "{traces:?}");
         let sending = std::thread::spawn(|| {
             leave_this_thread_out();
-            heard(Signals { logs: true, traces: false }, act).len()
+            heard(OtlpSignals { logs: true, traces: false }, act).len()
         });
         assert_eq!(sending.join().unwrap(), 0);
     }

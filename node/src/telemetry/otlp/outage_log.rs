@@ -2,11 +2,11 @@
 //! with the number of lost records.
 
 use super::collector::PostError;
-use super::queue::{Counts, Signal};
+use super::queue::{ExportCounters, OtlpSignal};
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// What was already logged.
-struct Logged {
+struct OutageState {
     of_trouble: bool,
     /// Whether the last batch of each kind failed.
     is_failing: [bool; 2],
@@ -18,26 +18,27 @@ struct Logged {
 
 /// Shared by the senders of both kinds.
 pub(super) struct OutageLog {
-    counts: Arc<Counts>,
-    told: Mutex<Logged>,
+    counts: Arc<ExportCounters>,
+    told: Mutex<OutageState>,
 }
 
 impl OutageLog {
-    pub(super) fn new(counts: Arc<Counts>) -> Self {
+    pub(super) fn new(counts: Arc<ExportCounters>) -> Self {
         let dropped = counts.dropped();
-        let told = Logged { of_trouble: false, is_failing: [false; 2], before: dropped, lately: dropped };
+        let told =
+            OutageState { of_trouble: false, is_failing: [false; 2], before: dropped, lately: dropped };
         Self { counts, told: Mutex::new(told) }
     }
 
     /// Records the result of a batch, and logs a change.
-    pub(super) fn record(&self, signal: Signal, result: &Result<(), PostError>, collector: &str) {
+    pub(super) fn record(&self, signal: OtlpSignal, result: &Result<(), PostError>, collector: &str) {
         let dropped = self.counts.dropped();
         let mut told = self.told.lock().unwrap_or_else(PoisonError::into_inner);
         let was_failing = told.is_failing.contains(&true);
         let [logs, traces] = &mut told.is_failing;
         match signal {
-            Signal::Logs => *logs = result.is_err(),
-            Signal::Traces => *traces = result.is_err(),
+            OtlpSignal::Logs => *logs = result.is_err(),
+            OtlpSignal::Traces => *traces = result.is_err(),
         }
         let is_failing = told.is_failing.contains(&true);
         let goes_on = dropped > std::mem::replace(&mut told.lately, dropped);
@@ -67,7 +68,7 @@ impl OutageLog {
 
 #[cfg(test)]
 mod tests {
-    use super::super::queue::Count;
+    use super::super::queue::ExportOutcome;
     use super::*;
     use http::StatusCode;
 
@@ -76,9 +77,9 @@ mod tests {
     }
 
     /// Whether the last log line reported an outage, after each of these steps.
-    fn told(trouble: &OutageLog, steps: Vec<(Signal, Result<(), PostError>, u64)>) -> Vec<bool> {
+    fn told(trouble: &OutageLog, steps: Vec<(OtlpSignal, Result<(), PostError>, u64)>) -> Vec<bool> {
         let step = |(signal, result, dropped)| {
-            trouble.counts.add(signal, Count::Dropped, dropped);
+            trouble.counts.add(signal, ExportOutcome::Dropped, dropped);
             trouble.record(signal, &result, "x");
             trouble.told.lock().unwrap().of_trouble
         };
@@ -90,7 +91,7 @@ mod tests {
         let trouble = OutageLog::new(Arc::default());
         let steps =
             [(Ok(()), 0), (Ok(()), 5), (Ok(()), 5), (Ok(()), 0), (busy(), 0), (busy(), 5), (Ok(()), 4)];
-        let steps = steps.into_iter().map(|(result, dropped)| (Signal::Logs, result, dropped)).collect();
+        let steps = steps.into_iter().map(|(result, dropped)| (OtlpSignal::Logs, result, dropped)).collect();
         assert_eq!(told(&trouble, steps), [false, true, true, false, true, true, false]);
         assert_eq!(trouble.told.lock().unwrap().before, 19);
     }
@@ -98,8 +99,8 @@ mod tests {
     #[test]
     fn it_is_over_when_it_is_over_for_every_kind() {
         let trouble = OutageLog::new(Arc::default());
-        let logs = Signal::Logs;
-        let traces = Signal::Traces;
+        let logs = OtlpSignal::Logs;
+        let traces = OtlpSignal::Traces;
         let steps = vec![
             (logs, busy(), 0),
             (traces, Ok(()), 0),

@@ -9,16 +9,16 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use tokio::sync::mpsc;
 
 /// The most records in a queue. Each has at most 16 KiB ([`super::fields`]).
-pub(super) const ROOM: usize = 2048;
+pub(super) const QUEUE_CAPACITY: usize = 2048;
 
 /// The kind of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Signal {
+pub(crate) enum OtlpSignal {
     Logs,
     Traces,
 }
 
-impl Signal {
+impl OtlpSignal {
     pub(crate) const ALL: [Self; 2] = [Self::Logs, Self::Traces];
 
     /// The name in settings, metrics and URLs.
@@ -32,7 +32,7 @@ impl Signal {
 
 /// The outcome of a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Count {
+pub(crate) enum ExportOutcome {
     /// The collector accepted it.
     Sent,
     /// The queue was full, or the collector refused it.
@@ -41,32 +41,32 @@ pub(crate) enum Count {
 
 /// The number of records by kind and outcome.
 #[derive(Debug, Default)]
-pub(super) struct Counts([[AtomicU64; 2]; 2]);
+pub(super) struct ExportCounters([[AtomicU64; 2]; 2]);
 
-impl Counts {
-    fn of(&self, signal: Signal, count: Count) -> &AtomicU64 {
+impl ExportCounters {
+    fn of(&self, signal: OtlpSignal, count: ExportOutcome) -> &AtomicU64 {
         let [logs, traces] = &self.0;
         let [sent, dropped] = match signal {
-            Signal::Logs => logs,
-            Signal::Traces => traces,
+            OtlpSignal::Logs => logs,
+            OtlpSignal::Traces => traces,
         };
         match count {
-            Count::Sent => sent,
-            Count::Dropped => dropped,
+            ExportOutcome::Sent => sent,
+            ExportOutcome::Dropped => dropped,
         }
     }
 
-    pub(super) fn add(&self, signal: Signal, count: Count, more: u64) {
+    pub(super) fn add(&self, signal: OtlpSignal, count: ExportOutcome, more: u64) {
         self.of(signal, count).fetch_add(more, Ordering::Relaxed);
     }
 
-    pub(super) fn read(&self, signal: Signal, count: Count) -> u64 {
+    pub(super) fn read(&self, signal: OtlpSignal, count: ExportOutcome) -> u64 {
         self.of(signal, count).load(Ordering::Relaxed)
     }
 
     /// The dropped records of both kinds.
     pub(super) fn dropped(&self) -> u64 {
-        Signal::ALL.into_iter().map(|signal| self.read(signal, Count::Dropped)).sum()
+        OtlpSignal::ALL.into_iter().map(|signal| self.read(signal, ExportOutcome::Dropped)).sum()
     }
 }
 
@@ -85,47 +85,47 @@ impl OtlpRecord {
         if let Self::Span(span) = self { Some(span) } else { None }
     }
 
-    fn signal(&self) -> Signal {
+    fn signal(&self) -> OtlpSignal {
         match self {
-            Self::Log(_) => Signal::Logs,
-            Self::Span(_) => Signal::Traces,
+            Self::Log(_) => OtlpSignal::Logs,
+            Self::Span(_) => OtlpSignal::Traces,
         }
     }
 }
 
 /// The end of the queues where records are added.
 #[derive(Debug)]
-pub(super) struct Outbox {
+pub(super) struct QueueSenders {
     logs: mpsc::Sender<OtlpRecord>,
     traces: mpsc::Sender<OtlpRecord>,
-    counts: Arc<Counts>,
+    counts: Arc<ExportCounters>,
 }
 
-impl Outbox {
+impl QueueSenders {
     /// Never waits. If the queue is full, the record is dropped and counted.
     pub(super) fn put(&self, item: OtlpRecord) {
         let signal = item.signal();
         let queue = match signal {
-            Signal::Logs => &self.logs,
-            Signal::Traces => &self.traces,
+            OtlpSignal::Logs => &self.logs,
+            OtlpSignal::Traces => &self.traces,
         };
         if queue.try_send(item).is_err() {
-            self.counts.add(signal, Count::Dropped, 1);
+            self.counts.add(signal, ExportOutcome::Dropped, 1);
         }
     }
 }
 
 /// The ends of the queues where records are taken out.
-pub(super) struct Inboxes {
+pub(super) struct QueueReceivers {
     pub(super) logs: mpsc::Receiver<OtlpRecord>,
     pub(super) traces: mpsc::Receiver<OtlpRecord>,
 }
 
 /// Creates the queues.
-pub(super) fn channel(counts: Arc<Counts>) -> (Outbox, Inboxes) {
-    let (logs, logs_out) = mpsc::channel(ROOM);
-    let (traces, traces_out) = mpsc::channel(ROOM);
-    (Outbox { logs, traces, counts }, Inboxes { logs: logs_out, traces: traces_out })
+pub(super) fn channel(counts: Arc<ExportCounters>) -> (QueueSenders, QueueReceivers) {
+    let (logs, logs_out) = mpsc::channel(QUEUE_CAPACITY);
+    let (traces, traces_out) = mpsc::channel(QUEUE_CAPACITY);
+    (QueueSenders { logs, traces, counts }, QueueReceivers { logs: logs_out, traces: traces_out })
 }
 
 #[cfg(test)]
@@ -134,10 +134,10 @@ mod tests {
 
     #[test]
     fn what_finds_no_room_or_nobody_is_dropped_and_counted_by_kind() {
-        let counts = Arc::new(Counts::default());
+        let counts = Arc::new(ExportCounters::default());
         let (outbox, inboxes) = channel(Arc::clone(&counts));
-        let dropped = || Signal::ALL.map(|signal| counts.read(signal, Count::Dropped));
-        (0..ROOM).for_each(|_| outbox.put(OtlpRecord::Log(LogRecord::default())));
+        let dropped = || OtlpSignal::ALL.map(|signal| counts.read(signal, ExportOutcome::Dropped));
+        (0..QUEUE_CAPACITY).for_each(|_| outbox.put(OtlpRecord::Log(LogRecord::default())));
         assert_eq!(dropped(), [0, 0]);
         outbox.put(OtlpRecord::Log(LogRecord::default()));
         outbox.put(OtlpRecord::Span(Span::default()));

@@ -1,9 +1,9 @@
 //! Sends one kind of record in batches. A batch that the collector does not accept is sent again after increasing
 //! pauses.
 
-use super::collector::{Collector, PostError};
+use super::collector::{CollectorClient, PostError};
 use super::outage_log::OutageLog;
-use super::queue::{Count, Counts, OtlpRecord, Signal};
+use super::queue::{ExportCounters, ExportOutcome, OtlpRecord, OtlpSignal};
 use opentelemetry_proto::tonic::collector::logs::v1::{ExportLogsServiceRequest, ExportLogsServiceResponse};
 use opentelemetry_proto::tonic::collector::trace::v1::{
     ExportTraceServiceRequest, ExportTraceServiceResponse,
@@ -20,30 +20,30 @@ use tokio::sync::{mpsc, oneshot};
 use tokio::time::{Instant, timeout, timeout_at};
 
 /// The most records in a batch.
-const BATCH: usize = 512;
+const MAX_BATCH_SIZE: usize = 512;
 /// How long a record waits for others.
-const GATHERING: Duration = Duration::from_secs(1);
-const FIRST_PAUSE: Duration = Duration::from_secs(1);
-const LONGEST_PAUSE: Duration = Duration::from_secs(16);
+const BATCH_DELAY: Duration = Duration::from_secs(1);
+const INITIAL_BACKOFF: Duration = Duration::from_secs(1);
+const MAX_BACKOFF: Duration = Duration::from_secs(16);
 
-pub(super) struct Sender {
-    signal: Signal,
+pub(super) struct BatchSender {
+    signal: OtlpSignal,
     inbox: mpsc::Receiver<OtlpRecord>,
     /// The next records to send.
     batch: Vec<OtlpRecord>,
-    collector: Arc<Collector>,
+    collector: Arc<CollectorClient>,
     resource: Resource,
-    counts: Arc<Counts>,
+    counts: Arc<ExportCounters>,
     trouble: Arc<OutageLog>,
 }
 
-impl Sender {
+impl BatchSender {
     pub(super) fn new(
-        signal: Signal,
+        signal: OtlpSignal,
         inbox: mpsc::Receiver<OtlpRecord>,
-        collector: Arc<Collector>,
+        collector: Arc<CollectorClient>,
         resource: Resource,
-        counts: Arc<Counts>,
+        counts: Arc<ExportCounters>,
         trouble: Arc<OutageLog>,
     ) -> Self {
         Self { signal, inbox, batch: Vec::new(), collector, resource, counts, trouble }
@@ -63,15 +63,15 @@ impl Sender {
 
     /// The current batch is a field, so this can be cancelled at any point.
     async fn send_on(&mut self) {
-        let mut pause = FIRST_PAUSE;
+        let mut pause = INITIAL_BACKOFF;
         while self.gather().await {
             match self.deliver().await {
                 Err(error) if error.may_pass() => {
                     tokio::time::sleep(error.wanted_pause().unwrap_or_default().max(pause)).await;
-                    pause = (pause * 2).min(LONGEST_PAUSE);
+                    pause = (pause * 2).min(MAX_BACKOFF);
                 }
                 // After a refusal the batch is gone, so there is no reason for a longer pause.
-                Ok(()) | Err(_) => pause = FIRST_PAUSE,
+                Ok(()) | Err(_) => pause = INITIAL_BACKOFF,
             }
         }
     }
@@ -94,8 +94,8 @@ impl Sender {
                 None => return false,
             }
         }
-        let end = Instant::now() + GATHERING;
-        while self.batch.len() < BATCH {
+        let end = Instant::now() + BATCH_DELAY;
+        while self.batch.len() < MAX_BATCH_SIZE {
             match timeout_at(end, self.inbox.recv()).await {
                 Ok(Some(item)) => self.batch.push(item),
                 Ok(None) | Err(_) => break,
@@ -120,13 +120,13 @@ impl Sender {
     fn request(&self) -> Vec<u8> {
         let resource = Some(self.resource.clone());
         match self.signal {
-            Signal::Logs => {
+            OtlpSignal::Logs => {
                 let log_records = self.batch.iter().filter_map(OtlpRecord::log).cloned().collect();
                 let scope_logs = vec![ScopeLogs { scope: scope(), log_records, ..ScopeLogs::default() }];
                 let logs = ResourceLogs { resource, scope_logs, ..ResourceLogs::default() };
                 ExportLogsServiceRequest { resource_logs: vec![logs] }.encode_to_vec()
             }
-            Signal::Traces => {
+            OtlpSignal::Traces => {
                 let spans = self.batch.iter().filter_map(OtlpRecord::span).cloned().collect();
                 let scope_spans = vec![ScopeSpans { scope: scope(), spans, ..ScopeSpans::default() }];
                 let spans = ResourceSpans { resource, scope_spans, ..ResourceSpans::default() };
@@ -143,20 +143,20 @@ impl Sender {
             Err(error) if error.may_pass() => return Err(error),
             Err(error) => (count, Err(error)),
         };
-        self.counts.add(self.signal, Count::Dropped, refused);
-        self.counts.add(self.signal, Count::Sent, count - refused);
+        self.counts.add(self.signal, ExportOutcome::Dropped, refused);
+        self.counts.add(self.signal, ExportOutcome::Sent, count - refused);
         self.batch.clear();
         result
     }
 }
 
 /// How many records of an accepted batch were refused.
-pub(crate) fn refused(signal: Signal, answer: &[u8]) -> Option<i64> {
+pub(crate) fn refused(signal: OtlpSignal, answer: &[u8]) -> Option<i64> {
     match signal {
-        Signal::Logs => {
+        OtlpSignal::Logs => {
             Some(ExportLogsServiceResponse::decode(answer).ok()?.partial_success?.rejected_log_records)
         }
-        Signal::Traces => {
+        OtlpSignal::Traces => {
             Some(ExportTraceServiceResponse::decode(answer).ok()?.partial_success?.rejected_spans)
         }
     }

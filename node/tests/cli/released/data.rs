@@ -5,7 +5,7 @@ use crate::golden::{golden, parts, read_json};
 use crate::program::{free_address, run, run_with_input, start_node};
 use crate::realm::until;
 use http::Method;
-use passquorum_node::cli::client::Client;
+use passquorum_node::cli::client::LocalClient;
 use passquorum_node::host::data_dir::DataDir;
 use passquorum_tests::rig::process::Group;
 use serde_json::{Value, json};
@@ -50,7 +50,7 @@ impl Node {
     }
 
     async fn ask(&self, method: Method, path: &str, body: String) -> Option<String> {
-        let client = Client::of(DataDir::at(&self.dir));
+        let client = LocalClient::of(DataDir::at(&self.dir));
         let path = format!("/api/v1/{path}");
         let answer = client.send(method, &path, &[], body.into_bytes()).await.ok()?;
         String::from_utf8(answer.body().to_vec()).ok()

@@ -4,15 +4,17 @@ use crate::golden::{golden, parts, read_json};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::ports::connection_point::Point;
+use passquorum_domain::ports::connection_point::ConnectionPoint;
 use passquorum_domain::types::ids::{NodeId, RealmId};
 use passquorum_domain::types::time::Timestamp;
-use passquorum_node::keys::authority::{Authority, NewAuthority, public_key_of_pem};
-use passquorum_rules::controller::probe::{self, Question};
-use passquorum_rules::controller::published::{BreachListId, PURPOSE, breaches_container, signed_bytes};
+use passquorum_node::keys::ca::{CertificateAuthority, NewCa, public_key_of_pem};
+use passquorum_rules::controller::probe::{self, ProbeKind};
+use passquorum_rules::controller::published::{
+    BreachListId, SIGNATURE_PURPOSE, breaches_container, signed_bytes,
+};
 use passquorum_rules::controller::report;
 use passquorum_rules::rule::Rule;
-use passquorum_rules::scope::Scope;
+use passquorum_rules::scope::PolicyScope;
 use std::collections::BTreeSet;
 use std::path::Path;
 use uuid::Uuid;
@@ -26,23 +28,25 @@ fn written(config: &RealmConfig) -> BTreeSet<String> {
     rules.breaches = Some(BreachListId::of(&b"list"[..]).unwrap());
     let document = rules.document(7, |_| Ok::<_, ()>(b"signature".to_vec())).unwrap();
     let mut lines: BTreeSet<_> = document.lines().map(|line| format!("document {line}")).collect();
-    lines.insert(format!("signed {}", signed_bytes(PURPOSE, "text").escape_ascii()));
+    lines.insert(format!("signed {}", signed_bytes(SIGNATURE_PURPOSE, "text").escape_ascii()));
     lines.insert(format!("breaches {}", breaches_container(&rules.container)));
-    lines.insert(format!("report {} {}", report::RDN, report::ATTRIBUTE));
+    lines.insert(format!("report {} {}", report::REPORT_RDN, report::REPORT_ATTRIBUTE));
     let questions = [
-        Question::Acceptable,
-        Question::Unacceptable,
-        Question::HasVersion(rules.version()),
-        Question::AgentRuns,
+        ProbeKind::Acceptable,
+        ProbeKind::Unacceptable,
+        ProbeKind::HasVersion(rules.version()),
+        ProbeKind::AgentRuns,
     ];
-    lines.extend(questions.map(|question| format!("probe {} {}", probe::ACCOUNT, question.password())));
+    lines.extend(questions.map(|question| format!("probe {} {}", probe::PROBE_ACCOUNT, question.password())));
 
     let offered = [
         format!("passquorum.offline-key={}A", "B".repeat(42)),
         "passquorum.offline-url=https://pw.example".into(),
     ];
-    let offer = passquorum_client::point::Point::read(offered.iter().map(String::as_str)).offer;
-    let point = Point { realm: REALM, node: NodeId(2), url: "https://n2.example/PMUser/".into(), offer };
+    let offer =
+        passquorum_client::connection_point::DiscoveredPoint::read(offered.iter().map(String::as_str)).offer;
+    let point =
+        ConnectionPoint { realm: REALM, node: NodeId(2), url: "https://n2.example/PMUser/".into(), offer };
     let keywords = point.keywords(Timestamp(1_800_000_000_000));
     lines.extend(
         keywords.iter().map(|line| format!("point {}", line.replace(env!("CARGO_PKG_VERSION"), "VERSION"))),
@@ -52,15 +56,15 @@ fn written(config: &RealmConfig) -> BTreeSet<String> {
 
 /// Writes the files of a new release. A new authority signs the rules that the agent's test reads.
 fn record(folder: &Path, config: &RealmConfig) {
-    let new = NewAuthority::create(REALM, Timestamp(1_800_000_000_000)).unwrap();
-    let authority = Authority::open(&new.certificate, &new.key).unwrap();
+    let new = NewCa::create(REALM, Timestamp(1_800_000_000_000)).unwrap();
+    let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
     let mut rules = config.rule_set(REALM, &config.general.passwords.controllers[0]);
     // The directory of that test has no such groups, and no list of breached passwords.
     for policy in &mut rules.policies {
-        policy.scope = Scope::Both { ous: Vec::new(), groups: Vec::new() };
+        policy.scope = PolicyScope::Both { ous: Vec::new(), groups: Vec::new() };
         policy.rules.retain(|rule| !matches!(rule, Rule::Breached(_)));
     }
-    let document = rules.document(7, |text| authority.sign_text(PURPOSE, text)).unwrap();
+    let document = rules.document(7, |text| authority.sign_text(SIGNATURE_PURPOSE, text)).unwrap();
     let key = STANDARD.encode(public_key_of_pem(&new.certificate).unwrap());
     let settings =
         format!("realm = {:?}\nrealm_key = {key:?}\ncontainer = {:?}\n", rules.realm, rules.container);

@@ -11,10 +11,10 @@ use passquorum_domain::ports::{Consensus as _, fresh_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Command;
 use passquorum_domain::types::ids::RequestId;
-use passquorum_node::cli::client::Client;
+use passquorum_node::cli::client::LocalClient;
 use passquorum_node::config::file;
 use passquorum_node::host::data_dir::DataDir;
-use passquorum_node::host::env::Env;
+use passquorum_node::host::env::NodeEnv;
 use passquorum_node::keys::node_keys::{KeyFolder, NodeKeys};
 use passquorum_node::server::compose;
 use serde_json::{Value, json};
@@ -43,7 +43,8 @@ fn parse(text: &str) -> BTreeSet<String> {
 }
 
 async fn scrape(dir: &Path) -> String {
-    let response = Client::of(DataDir::at(dir)).send(Method::GET, "/metrics", &[], Vec::new()).await.unwrap();
+    let response =
+        LocalClient::of(DataDir::at(dir)).send(Method::GET, "/metrics", &[], Vec::new()).await.unwrap();
     String::from_utf8(response.body().to_vec()).unwrap()
 }
 
@@ -92,14 +93,14 @@ async fn scrape_with_controller() -> String {
         json!({ "EditConfig": { "base": 0, "change": { "Replace": config } } }),
         json!({ "RecordControllers": { "connection": ANY, "status": status } }),
     ];
-    let env = Env::real().unwrap();
+    let env = NodeEnv::real().unwrap();
     commit(&DataDir::at(&dir), &env, &actions).await;
     let _node = Node::start(folder.path(), &json!({ "written": env.clock.now() })).await;
     scrape(&dir).await
 }
 
 /// Commits actions in the data directory of a stopped node.
-async fn commit(data: &DataDir, env: &Env, actions: &[Value]) {
+async fn commit(data: &DataDir, env: &NodeEnv, actions: &[Value]) {
     let keys = NodeKeys::load(&KeyFolder { path: data.keys(), protection: env.protection.clone() }).unwrap();
     let tls = compose::peer_tls(&keys).unwrap();
     let cluster = compose::start_cluster(&file::load(data).unwrap(), tls, env).await.unwrap();

@@ -3,8 +3,8 @@
 
 use crate::golden::{golden, releases, report};
 use passquorum_domain::config::RealmConfig;
-use passquorum_node::config::file::{self, FileError};
-use passquorum_node::config_tree::{Tree, folder};
+use passquorum_node::config::file::{self, ConfigFileError};
+use passquorum_node::config_tree::{ConfigTree, folder};
 use passquorum_node::host::data_dir::DataDir;
 use passquorum_sites::{LocaleError, Locales};
 use std::collections::BTreeSet;
@@ -45,7 +45,7 @@ fn each_released_setting_of_a_node_is_read_and_written_as_before() {
         let of = |name: &str| DataDir::at(&folder.join(name));
         let refused = |name: &str| match file::load(&of(name)) {
             Ok(_) => Vec::new(),
-            Err(FileError::Keys { problems, .. }) => problems,
+            Err(ConfigFileError::Keys { problems, .. }) => problems,
             Err(error) => panic!("{error}"),
         };
         let refused = ["full", "least"].into_iter().flat_map(refused);
@@ -62,7 +62,7 @@ fn each_released_setting_of_a_node_is_read_and_written_as_before() {
 }
 
 fn write_tree(folder: &Path, config: &RealmConfig) {
-    for (file, text) in Tree::of(config).unwrap().0 {
+    for (file, text) in ConfigTree::of(config).unwrap().0 {
         let path = folder.join(file);
         std::fs::create_dir_all(path.parent().unwrap()).unwrap();
         std::fs::write(path, text).unwrap();
@@ -87,7 +87,7 @@ fn each_released_configuration_is_read_and_written_as_before() {
 
         let [full, _] = trees;
         assert_eq!(full.parse(&config).unwrap().config, config);
-        let now = Tree::of(&config).unwrap().0;
+        let now = ConfigTree::of(&config).unwrap().0;
         let of_file =
             |(file, text): (&String, &String)| missing(file, text, now.get(file).map_or("", String::as_str));
         report(&release, "config/full", full.0.iter().flat_map(of_file).collect());
@@ -113,7 +113,7 @@ fn an_operators_catalogue_of_each_release_is_accepted() {
             std::fs::write(folder.path().join("fr.ftl"), texts.join("\n")).unwrap();
             match Locales::with_directory(folder.path()) {
                 Ok(_) => break,
-                Err(LocaleError::Mistake { mistake, .. }) => {
+                Err(LocaleError::InvalidCatalogue { mistake, .. }) => {
                     texts[mistake.line - 1] = "";
                     refused.insert(mistake.why);
                 }

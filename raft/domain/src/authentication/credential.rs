@@ -55,7 +55,7 @@ impl fmt::Display for CredentialKind {
 pub struct Credential {
     pub id: CredentialId,
     pub kind: CredentialKind,
-    /// Its name and secret, sealed under [`crate::types::sealed::Purpose::Credential`] with [`Credential::context`].
+    /// Its name and secret, sealed under [`crate::types::sealed::KeyPurpose::Credential`] with [`Credential::context`].
     pub content: Sealed,
     pub added: Timestamp,
     pub last_used: Option<Timestamp>,
@@ -82,9 +82,9 @@ pub enum CredentialUse {
 
 impl Credential {
     /// The largest sealed content, in bytes.
-    pub const LARGEST: usize = 4096;
+    pub const MAX_CONTENT_BYTES: usize = 4096;
     /// The number of recovery codes in a set.
-    pub const CODES: usize = 10;
+    pub const RECOVERY_CODE_COUNT: usize = 10;
 
     /// What the content is bound to.
     #[must_use]
@@ -143,5 +143,5 @@ pub struct ResealedCredential {
 
 impl ResealedCredential {
     /// How many go into one command, which stays below half a megabyte.
-    pub const AT_ONCE: usize = 100;
+    pub const BATCH_SIZE: usize = 100;
 }

@@ -44,21 +44,21 @@ pub struct Exchange {
     pub begun: Timestamp,
     /// When the realm forgets it.
     pub until: Timestamp,
-    /// Sealed under [`crate::types::sealed::Purpose::Exchange`] with the exchange's id. It is never sealed again,
+    /// Sealed under [`crate::types::sealed::KeyPurpose::Exchange`] with the exchange's id. It is never sealed again,
     /// since a data key outlives it.
     pub result: Option<Sealed>,
 }
 
 impl Exchange {
     /// The longest life: that of the longest session.
-    pub const LONGEST: Span = Span::hours(8);
+    pub const MAX_LIFETIME: Span = Span::hours(8);
     /// The largest sealed result, in bytes.
-    pub const LARGEST: usize = 8192;
-    /// How many messages a user gets within [`Self::WINDOW`].
-    pub const MESSAGES: usize = 5;
-    pub const WINDOW: Span = Span::hours(1);
+    pub const MAX_RESULT_BYTES: usize = 8192;
+    /// How many messages a user gets within [`Self::RATE_WINDOW`].
+    pub const MAX_MESSAGES: usize = 5;
+    pub const RATE_WINDOW: Span = Span::hours(1);
     /// The least time between two messages to a user.
-    pub const PAUSE: Span = Span::seconds(30);
+    pub const RESEND_INTERVAL: Span = Span::seconds(30);
 
     /// When a user with these exchanges may get the next message of this kind, if not at once.
     pub(crate) fn next_message<'e>(
@@ -66,12 +66,12 @@ impl Exchange {
         kind: ExchangeKind,
         at: Timestamp,
     ) -> Option<Timestamp> {
-        let is_recent = |exchange: &&Self| at < exchange.begun.plus(Self::WINDOW);
+        let is_recent = |exchange: &&Self| at < exchange.begun.plus(Self::RATE_WINDOW);
         let messages = earlier.filter(|exchange| exchange.kind == kind).filter(is_recent);
         let mut begun: Vec<_> = messages.map(|exchange| exchange.begun).collect();
         begun.sort_unstable_by(|one, other| other.cmp(one));
-        let after_pause = begun.first().map(|latest| latest.plus(Self::PAUSE));
-        let after_window = begun.get(Self::MESSAGES - 1).map(|oldest| oldest.plus(Self::WINDOW));
+        let after_pause = begun.first().map(|latest| latest.plus(Self::RESEND_INTERVAL));
+        let after_window = begun.get(Self::MAX_MESSAGES - 1).map(|oldest| oldest.plus(Self::RATE_WINDOW));
         after_pause.max(after_window).filter(|next| at < *next)
     }
 

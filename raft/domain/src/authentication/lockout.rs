@@ -42,7 +42,7 @@ pub enum AttemptTarget {
 
 /// The state of one counter.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Counter {
+pub struct AttemptCounter {
     /// Attempts that count, those still undecided included.
     pub failures: u32,
     /// The last attempt.
@@ -70,7 +70,7 @@ pub enum AttemptVerdict {
     },
 }
 
-impl Counter {
+impl AttemptCounter {
     /// When the lock ends, if the target is locked at `at`.
     #[must_use]
     pub fn locked_at(&self, at: Timestamp) -> Option<Timestamp> {
@@ -200,7 +200,7 @@ mod tests {
 
     #[test]
     fn the_attempt_that_reaches_the_threshold_is_checked_and_the_next_is_refused() {
-        let mut counter = Counter::default();
+        let mut counter = AttemptCounter::default();
         let at = Timestamp(1_000_000);
         for n in 0..3 {
             assert_eq!(
@@ -215,7 +215,7 @@ mod tests {
 
     #[test]
     fn failures_are_forgotten_though_right_attempts_come_after_them() {
-        let mut counter = Counter::default();
+        let mut counter = AttemptCounter::default();
         let at = |minutes| Timestamp(0).plus(Span::minutes(minutes));
         counter.count_apart(id(1), at(1), &SETTINGS);
         assert!(counter.fail_at(id(1), at(1)));
@@ -231,7 +231,7 @@ mod tests {
         assert_eq!(counter.last_attempt, at(7));
         assert!(counter.fail_at(id(9), at(7)));
 
-        let mut counter = Counter::default();
+        let mut counter = AttemptCounter::default();
         counter.count_apart(id(1), at(1), &SETTINGS);
         assert!(counter.fail_at(id(1), at(1)));
         counter.count_apart(id(2), at(5), &SETTINGS);
@@ -241,7 +241,7 @@ mod tests {
 
     #[test]
     fn an_attempt_that_is_taken_back_forgives_no_other() {
-        let mut counter = Counter::default();
+        let mut counter = AttemptCounter::default();
         for n in 0..3 {
             counter.count(id(n), Timestamp(1), &SETTINGS);
         }
@@ -254,7 +254,7 @@ mod tests {
 
     #[test]
     fn failures_are_forgotten_after_the_reset_span() {
-        let mut counter = Counter::default();
+        let mut counter = AttemptCounter::default();
         counter.count(id(1), Timestamp(0), &SETTINGS);
         counter.count(id(2), Timestamp(1), &SETTINGS);
         let later = Timestamp(1).plus(SETTINGS.reset_after);
@@ -264,7 +264,7 @@ mod tests {
     proptest! {
         #[test]
         fn no_more_checks_than_the_threshold_happen_within_one_lock(times in prop::collection::vec(0u64..120_000, 1..60)) {
-            let mut counter = Counter::default();
+            let mut counter = AttemptCounter::default();
             let mut sorted = times;
             sorted.sort_unstable();
             let checked = sorted

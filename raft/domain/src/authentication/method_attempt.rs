@@ -30,7 +30,7 @@ impl GuessableMethod {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum AttemptPlace {
+pub enum AttemptOrigin {
     SelfService,
     /// The sign-in of the Admin or the Helpdesk site.
     SignIn,
@@ -65,7 +65,7 @@ pub struct MethodAttempt {
     pub counter: KeyedHash,
     /// The policy whose lockout applies.
     pub policy: Option<PolicyId>,
-    pub place: AttemptPlace,
+    pub place: AttemptOrigin,
     /// `None` for a method that cannot be guessed, such as a passkey.
     pub method: Option<GuessableMethod>,
     /// Keyed hash of the run or sign-in.
@@ -79,7 +79,7 @@ pub struct MethodAttempt {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct StreakKey {
     pub subject: KeyedHash,
-    pub place: AttemptPlace,
+    pub place: AttemptOrigin,
     pub method: GuessableMethod,
 }
 
@@ -92,7 +92,7 @@ pub struct FailureStreak {
 
 impl FailureStreak {
     /// How many the realm keeps. Unknown names have them too, so beyond this number the shortest one is forgotten.
-    pub const MAX_KEPT: usize = 100_000;
+    pub const MAX_STORED: usize = 100_000;
 }
 
 /// A browser in which a user has succeeded.
@@ -108,20 +108,20 @@ pub struct KnownBrowser {
 impl KnownBrowser {
     pub const MAX_PER_USER: usize = 5;
     /// How long it stays known after a success.
-    pub const LIFE: Span = Span::days(400);
+    pub const LIFETIME: Span = Span::days(400);
     /// After this many failures it is no longer known: somebody else may sit at it.
     pub const MAX_FAILURES: u32 = 100;
 }
 
 /// How many attempts from one address were right in the present period and the one before.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct RightAttempts {
+pub struct SuccessfulAttempts {
     period: u64,
     present: u32,
     before: u32,
 }
 
-impl RightAttempts {
+impl SuccessfulAttempts {
     pub const PERIOD: Span = Span::minutes(5);
 
     fn as_of(self, at: Timestamp) -> Self {

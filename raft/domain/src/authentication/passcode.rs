@@ -3,7 +3,7 @@
 //!
 //! The text never enters the log: only its keyed hash does. Attempts are counted as for answers.
 
-use super::mail_code::SealedMail;
+use super::email_code::SealedEmail;
 use super::method_attempt::GuessableMethod;
 use super::revocation::PasswordDate;
 use crate::types::document;
@@ -45,12 +45,12 @@ pub struct NewLink {
     pub until: Timestamp,
     pub password: PasswordDate,
     /// `None` if it goes to a phone.
-    pub mail: Option<SealedMail>,
+    pub mail: Option<SealedEmail>,
 }
 
 impl Passcode {
     /// The maximum lifetime of a passcode.
-    pub const MOST_LIFE: Span = Span::hours(7 * 24);
+    pub const MAX_LIFETIME: Span = Span::hours(7 * 24);
 
     /// Whether the user still has the password that they had at the assignment.
     #[must_use]
@@ -72,30 +72,30 @@ pub struct PasscodeText(SecretString);
 
 /// The typed text does not have the form of a passcode.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("a passcode has {} to {} letters and digits", PasscodeText::LEAST, PasscodeText::MAX_LENGTH)]
-pub struct NotAPasscode;
+#[error("a passcode has {} to {} letters and digits", PasscodeText::MIN_LENGTH, PasscodeText::MAX_LENGTH)]
+pub struct ParsePasscodeError;
 
-const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+const CROCKFORD_ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 impl PasscodeText {
     /// The minimum length. It gives 40 bits, too many to guess at five attempts per 15 minutes.
-    pub const LEAST: usize = 8;
+    pub const MIN_LENGTH: usize = 8;
     /// The maximum length.
     pub const MAX_LENGTH: usize = 32;
     /// The default length.
-    pub const USUAL: usize = 10;
+    pub const DEFAULT_LENGTH: usize = 10;
 
     /// A passcode from random bytes, one character for each. The length is brought within the bounds.
     #[must_use]
     pub fn made_of(random: &[u8; Self::MAX_LENGTH], length: usize) -> Self {
-        let length = length.clamp(Self::LEAST, Self::MAX_LENGTH);
-        let draw = |byte: &u8| ALPHABET.get(usize::from(byte % 32)).copied().map(char::from);
+        let length = length.clamp(Self::MIN_LENGTH, Self::MAX_LENGTH);
+        let draw = |byte: &u8| CROCKFORD_ALPHABET.get(usize::from(byte % 32)).copied().map(char::from);
         let text: Zeroizing<String> = Zeroizing::new(random.iter().take(length).filter_map(draw).collect());
         Self(SecretString::from(text.as_str()))
     }
 
     /// Parses a typed passcode, ignoring case, spaces and hyphens. `O` is read as 0, `I` and `L` as 1.
-    pub fn parse(typed: &str) -> Result<Self, NotAPasscode> {
+    pub fn parse(typed: &str) -> Result<Self, ParsePasscodeError> {
         let mut text = Zeroizing::new(String::with_capacity(Self::MAX_LENGTH.saturating_add(1)));
         let typed = Zeroizing::new(passquorum_text::folded(typed));
         for letter in typed.chars().filter(|letter| !letter.is_whitespace() && *letter != '-') {
@@ -104,13 +104,17 @@ impl PasscodeText {
                 'I' | 'L' => '1',
                 other => other,
             };
-            let known = u8::try_from(letter).is_ok_and(|byte| ALPHABET.contains(&byte));
+            let known = u8::try_from(letter).is_ok_and(|byte| CROCKFORD_ALPHABET.contains(&byte));
             if !known || text.len() >= Self::MAX_LENGTH {
-                return Err(NotAPasscode);
+                return Err(ParsePasscodeError);
             }
             text.push(letter);
         }
-        if text.len() < Self::LEAST { Err(NotAPasscode) } else { Ok(Self(SecretString::from(text.as_str()))) }
+        if text.len() < Self::MIN_LENGTH {
+            Err(ParsePasscodeError)
+        } else {
+            Ok(Self(SecretString::from(text.as_str())))
+        }
     }
 
     /// The text, for the operator's page and for hashing only.
@@ -122,7 +126,7 @@ impl PasscodeText {
     /// From the default length on, 50 bits, the limit for each address is enough against guesses.
     #[must_use]
     pub fn guessable_as(&self) -> Option<GuessableMethod> {
-        (self.expose().len() < Self::USUAL).then_some(GuessableMethod::ShortPasscode)
+        (self.expose().len() < Self::DEFAULT_LENGTH).then_some(GuessableMethod::ShortPasscode)
     }
 
     /// In groups of five, to be read aloud.
@@ -170,7 +174,7 @@ mod tests {
     #[test]
     fn what_cannot_be_one_is_refused() {
         for typed in ["", "0123456", "0123456u", "01234567\u{1f511}", &"0".repeat(33)] {
-            assert_eq!(PasscodeText::parse(typed).unwrap_err(), NotAPasscode, "{typed}");
+            assert_eq!(PasscodeText::parse(typed).unwrap_err(), ParsePasscodeError, "{typed}");
         }
     }
 
@@ -189,7 +193,7 @@ mod tests {
             let made = PasscodeText::made_of(&random, length);
             let read = PasscodeText::parse(&made.grouped()).unwrap();
             prop_assert_eq!(read.expose(), made.expose());
-            prop_assert!((PasscodeText::LEAST..=PasscodeText::MAX_LENGTH).contains(&read.expose().len()));
+            prop_assert!((PasscodeText::MIN_LENGTH..=PasscodeText::MAX_LENGTH).contains(&read.expose().len()));
         }
     }
 }

@@ -36,7 +36,7 @@ impl Revocation {
 
     /// Whether every session that began before it has expired.
     pub(crate) fn is_past(&self, at: Timestamp) -> bool {
-        at >= Timestamp(self.mark.0).plus(SessionId::LONGEST)
+        at >= Timestamp(self.mark.0).plus(SessionId::MAX_LIFETIME)
     }
 
     fn mark_for(&self, run: Option<SessionId>) -> RevocationMark {

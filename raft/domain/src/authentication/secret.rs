@@ -38,11 +38,11 @@ pub struct Password(SecretString);
 
 impl Password {
     /// The most characters a password may have.
-    pub const MAX: usize = 256;
+    pub const MAX_LEN: usize = 256;
 
     /// Accepts the text as typed: spaces count.
     pub fn parse(text: String) -> Result<Self, SecretError> {
-        bounded(text, Self::MAX).map(Self)
+        bounded(text, Self::MAX_LEN).map(Self)
     }
 
     /// The clear text, for the directory call and the rule check only.
@@ -54,16 +54,16 @@ impl Password {
 
 /// An answer to a security question, as typed. At most 256 characters.
 #[derive(Debug, Clone)]
-pub struct Answer(SecretString);
+pub struct SecurityAnswer(SecretString);
 
-impl Answer {
+impl SecurityAnswer {
     /// The most characters an answer may have.
-    pub const MAX: usize = 256;
+    pub const MAX_LEN: usize = 256;
 
     /// Accepts the text as typed, without surrounding white space.
     pub fn parse(text: String) -> Result<Self, SecretError> {
         let text = Zeroizing::new(text);
-        bounded(text.trim().to_owned(), Self::MAX).map(Self)
+        bounded(text.trim().to_owned(), Self::MAX_LEN).map(Self)
     }
 
     /// The answer as it was typed, for sealing and for the page of an operator who may see it.
@@ -105,14 +105,14 @@ mod tests {
 
     #[test]
     fn answers_compare_without_case_width_or_spacing() {
-        let typed = Answer::parse("  Ｓaint   PAUL ".into()).unwrap();
+        let typed = SecurityAnswer::parse("  Ｓaint   PAUL ".into()).unwrap();
         assert_eq!(typed.normalized().as_str(), "saint paul");
         assert_eq!(typed.formerly_normalized().as_str(), "saint paul");
     }
 
     #[test]
     fn a_word_processors_apostrophe_was_another_one_and_is_the_same_now() {
-        let answer = |text: &str| Answer::parse(text.to_owned()).unwrap();
+        let answer = |text: &str| SecurityAnswer::parse(text.to_owned()).unwrap();
         let typed = answer("St. John's");
         let pasted = answer("St. John\u{2019}s");
         assert_eq!(typed.normalized(), pasted.normalized());

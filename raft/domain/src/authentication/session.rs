@@ -14,7 +14,7 @@ pub struct SessionId(pub KeyedHash);
 
 impl SessionId {
     /// How long the realm remembers an ended session at most. No session lasts longer.
-    pub const LONGEST: Span = Span::hours(24);
+    pub const MAX_LIFETIME: Span = Span::hours(24);
 }
 
 /// Names a stored cookie.

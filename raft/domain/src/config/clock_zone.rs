@@ -6,18 +6,18 @@ use crate::types::time::Timestamp;
 use jiff::tz::{Offset, TimeZone};
 use std::fmt;
 
-const LONGEST_NAME: usize = 40;
+const MAX_NAME_LEN: usize = 40;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ClockZone {
     /// The offset from UTC, in minutes.
-    Ahead(i32),
+    Offset(i32),
     Named(ZoneName),
 }
 
 /// A name of the IANA database such as `Europe/Berlin`, followed by zeros.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct ZoneName([u8; LONGEST_NAME]);
+pub struct ZoneName([u8; MAX_NAME_LEN]);
 
 impl ZoneName {
     fn as_str(&self) -> &str {
@@ -26,7 +26,7 @@ impl ZoneName {
 }
 
 impl ClockZone {
-    pub const UTC: Self = Self::Ahead(0);
+    pub const UTC: Self = Self::Offset(0);
 
     pub(super) fn named(name: &str) -> Option<Self> {
         if name.eq_ignore_ascii_case("UTC") {
@@ -36,7 +36,7 @@ impl ClockZone {
         let is_name = name.contains('/')
             && name.starts_with(|first: char| first.is_ascii_alphabetic())
             && name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/_+-".contains(&byte));
-        let mut padded = [0; LONGEST_NAME];
+        let mut padded = [0; MAX_NAME_LEN];
         padded.get_mut(..name.len()).filter(|_| is_name)?.copy_from_slice(name.as_bytes());
         Some(Self::Named(ZoneName(padded)))
     }
@@ -49,7 +49,7 @@ impl ClockZone {
 
     fn rules(self) -> Option<TimeZone> {
         match self {
-            Self::Ahead(minutes) => Offset::from_seconds(minutes * 60).ok().map(TimeZone::fixed),
+            Self::Offset(minutes) => Offset::from_seconds(minutes * 60).ok().map(TimeZone::fixed),
             Self::Named(name) => TimeZone::get(name.as_str()).ok().filter(|zone| !zone.is_unknown()),
         }
     }
@@ -77,8 +77,8 @@ fn of_jiff(at: Timestamp) -> Option<jiff::Timestamp> {
 impl fmt::Display for ClockZone {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Ahead(0) => f.write_str("UTC"),
-            Self::Ahead(minutes) => {
+            Self::Offset(0) => f.write_str("UTC"),
+            Self::Offset(minutes) => {
                 let sign = if *minutes < 0 { '-' } else { '+' };
                 write!(f, "UTC{sign}{:02}:{:02}", minutes.abs() / 60, minutes.abs() % 60)
             }

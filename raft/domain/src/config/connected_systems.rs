@@ -2,7 +2,7 @@
 //!
 //! Invariant: a token is sealed for the URL that it was entered for, and opens for no other.
 
-use super::{Checker, Fault, RealmConfig, Unit};
+use super::{ConfigValidator, LimitUnit, RealmConfig, ValidationError};
 
 use crate::directory::DistinguishedName;
 use crate::policy::ManagementPolicy;
@@ -164,22 +164,22 @@ impl RealmConfig {
     }
 }
 
-pub(super) const FIELD: &str = "general.passwords.connected_systems";
+pub(super) const FIELD_PATH: &str = "general.passwords.connected_systems";
 
-impl Checker {
+impl ConfigValidator {
     pub(super) fn connected_systems(&mut self, config: &RealmConfig) {
         let systems = &config.general.passwords.connected_systems;
         let mut names = BTreeSet::new();
         if systems.len() > ConnectedSystem::MAX_PER_REALM {
             self.add(
-                FIELD.to_owned(),
-                Fault::AtMost { most: ConnectedSystem::MAX_PER_REALM, of: Unit::Entries },
+                FIELD_PATH.to_owned(),
+                ValidationError::OverLimit { most: ConnectedSystem::MAX_PER_REALM, of: LimitUnit::Entries },
             );
         }
         for (index, system) in systems.iter().enumerate() {
-            let at = format!("{FIELD}[{index}]");
+            let at = format!("{FIELD_PATH}[{index}]");
             if !names.insert(&system.name) {
-                self.add(format!("{at}.name"), Fault::RepeatedSystem);
+                self.add(format!("{at}.name"), ValidationError::RepeatedSystem);
             }
             self.text(&format!("{at}.label"), &system.label, 1..=100);
             self.system_target(&at, &system.target);
@@ -189,9 +189,9 @@ impl Checker {
             for name in &policy.connected_systems {
                 let at = format!("policies[{index}].connected_systems");
                 if !names.contains(name) {
-                    self.add(at, Fault::UnknownSystem(name.to_string()));
+                    self.add(at, ValidationError::UnknownSystem(name.to_string()));
                 } else if !named.insert(name) {
-                    self.add(at, Fault::RepeatedSystem);
+                    self.add(at, ValidationError::RepeatedSystem);
                 }
             }
         }
@@ -201,7 +201,7 @@ impl Checker {
         match target {
             SystemTarget::Ldap(LdapTarget { connection, excluded_groups, .. }) => {
                 if !self.known.contains_key(connection) {
-                    self.add(format!("{at}.target.ldap.connection"), Fault::UnknownConnection);
+                    self.add(format!("{at}.target.ldap.connection"), ValidationError::UnknownConnection);
                 }
                 let at = format!("{at}.target.ldap.excluded_groups");
                 self.at_most_100(&at, excluded_groups.len());
@@ -209,7 +209,7 @@ impl Checker {
             }
             SystemTarget::Scim(ScimTarget { url, excluded_groups, .. }) => {
                 if url.as_str().contains('?') {
-                    self.add(format!("{at}.target.scim.url"), Fault::ScimAddress);
+                    self.add(format!("{at}.target.scim.url"), ValidationError::ScimAddress);
                 }
                 let at = format!("{at}.target.scim.excluded_groups");
                 self.at_most_100(&at, excluded_groups.len());

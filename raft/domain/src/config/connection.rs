@@ -1,8 +1,8 @@
 //! A connection to a directory, and what each kind of directory cannot be used for.
 
-use super::{Checker, Fault, RealmConfig};
+use super::{ConfigValidator, RealmConfig, ValidationError};
 use crate::directory::{
-    AdSite, CLIENT_CONTROLLER, DEFAULT_CONTROLLER, DirectoryKind, DistinguishedName, START_TLS,
+    AdSite, CLIENT_CONTROLLER, DEFAULT_CONTROLLER, DirectoryKind, DistinguishedName, START_TLS_SCHEME,
 };
 use crate::types::document;
 use crate::types::feature_level::FeatureLevel;
@@ -52,7 +52,7 @@ pub struct LdapsSettings {
     pub authorities: String,
     /// The access account: DN, UPN or `DOMAIN\name`.
     pub bind_name: String,
-    /// Its password, sealed under [`crate::types::sealed::Purpose::ServiceAccount`] with the connection id as context.
+    /// Its password, sealed under [`crate::types::sealed::KeyPurpose::ServiceAccount`] with the connection id as context.
     pub bind_password: Sealed,
     /// The AD sites whose controllers receive a change of a user at once.
     #[serde(default, with = "document::only", skip_serializing_if = "Vec::is_empty")]
@@ -68,7 +68,7 @@ pub struct LdapsSettings {
 }
 
 /// The start of an entry in [`LdapsSettings::servers`] for controllers that DNS names.
-pub(super) const BY_DNS: &str = "dns://";
+pub(super) const DNS_SCHEME: &str = "dns://";
 
 /// Whether an entry stands for controllers of the connection's own domain.
 pub(super) fn is_of_own_domain(server: &str) -> bool {
@@ -78,9 +78,9 @@ pub(super) fn is_of_own_domain(server: &str) -> bool {
 impl LdapsSettings {
     fn needs(&self) -> FeatureLevel {
         let of_servers =
-            self.servers.iter().filter_map(|server| server.strip_prefix(BY_DNS)?.split_once('/'));
+            self.servers.iter().filter_map(|server| server.strip_prefix(DNS_SCHEME)?.split_once('/'));
         let named = of_servers.filter_map(|(_, site)| AdSite::parse(site.trim_end_matches('/')).ok());
-        let starts_tls = self.servers.iter().any(|server| server.starts_with(START_TLS));
+        let starts_tls = self.servers.iter().any(|server| server.starts_with(START_TLS_SCHEME));
         if !self.protected_groups.is_empty() {
             FeatureLevel::NINTH
         } else if starts_tls || self.passwords_only || !self.kind.is_usual() {
@@ -135,7 +135,7 @@ impl RealmConfig {
     }
 }
 
-impl Checker {
+impl ConfigValidator {
     /// Refuses what only a Windows domain has, for connections of other kinds.
     pub(super) fn windows_domains(&mut self, config: &RealmConfig) {
         let general = &config.general;
@@ -152,7 +152,7 @@ impl Checker {
             let Some(ldaps) = connection.ldaps() else { continue };
             let servers = ldaps.servers.iter().enumerate();
             let located =
-                servers.filter(|(_, server)| server.starts_with(BY_DNS) || is_of_own_domain(server));
+                servers.filter(|(_, server)| server.starts_with(DNS_SCHEME) || is_of_own_domain(server));
             let fields = located.map(|(place, _)| format!("servers[{place}]"));
             let fields = fields.chain(ldaps.push_sites.first().map(|_| "push_sites".to_owned()));
             needed.extend(fields.map(|field| (format!("connections[{index}].{field}"), connection.id)));
@@ -161,7 +161,7 @@ impl Checker {
             if let Some(kind) =
                 config.connection(id).map(DomainConnection::kind).filter(|kind| !kind.is_windows_domain())
             {
-                self.add(field, Fault::OnlyActiveDirectory(kind));
+                self.add(field, ValidationError::OnlyActiveDirectory(kind));
             }
         }
     }

@@ -1,18 +1,18 @@
 //! Checks the translated texts of a custom activity: the rules are those of the original texts.
 
-use super::{Checker, Fault, Unit};
+use super::{ConfigValidator, LimitUnit, ValidationError};
 use crate::policy::workflow::{ControlKind, CustomActivity, FormControl, can_be_told_apart};
 
-impl Checker {
+impl ConfigValidator {
     pub(super) fn custom_activity(&mut self, at: &str, activity: &CustomActivity) {
         self.translations(&format!("{at}.names"), &activity.names, 1..=100);
         self.languages(&format!("{at}.instructions"), &activity.instructions);
         for (language, text) in &activity.instructions.0 {
-            if text.chars().nth(CustomActivity::LONGEST_TEXT).is_some() {
-                let most = CustomActivity::LONGEST_TEXT;
+            if text.chars().nth(CustomActivity::MAX_INSTRUCTION_LEN).is_some() {
+                let most = CustomActivity::MAX_INSTRUCTION_LEN;
                 self.add(
                     format!("{at}.instructions.{language}"),
-                    Fault::AtMost { most, of: Unit::Characters },
+                    ValidationError::OverLimit { most, of: LimitUnit::Characters },
                 );
             }
         }
@@ -28,11 +28,11 @@ impl Checker {
         let written = match &control.kind {
             ControlKind::Choice(options) => options.len(),
             _ if control.options.is_empty() => return,
-            _ => return self.add(at.to_owned(), Fault::NothingToChoose),
+            _ => return self.add(at.to_owned(), ValidationError::NothingToChoose),
         };
         for (language, options) in &control.options.0 {
             if options.len() != written || !can_be_told_apart(options) {
-                self.add(format!("{at}.{language}"), Fault::OtherChoice(written));
+                self.add(format!("{at}.{language}"), ValidationError::OtherChoice(written));
             }
         }
     }
@@ -45,7 +45,7 @@ mod tests {
     use crate::types::translations::Translations;
 
     fn problems(activity: &CustomActivity) -> Vec<String> {
-        let mut check = Checker {
+        let mut check = ConfigValidator {
             level: crate::types::feature_level::FeatureLevel::CURRENT,
             known: Default::default(),
             sends_mail: false,

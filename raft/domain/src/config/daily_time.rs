@@ -69,30 +69,33 @@ impl DailyTime {
 #[error(
     "this is no time of the day; use 03:00 for UTC, 03:00 Europe/Berlin for a time zone, or 03:00+01:00 for a fixed offset"
 )]
-pub struct NotADailyTime;
+pub struct ParseDailyTimeError;
 
 impl fmt::Display for DailyTime {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:02}:{:02}", self.minute / 60, self.minute % 60)?;
         match self.zone {
-            ClockZone::Ahead(_) => f.write_str(self.zone.to_string().trim_start_matches("UTC")),
+            ClockZone::Offset(_) => f.write_str(self.zone.to_string().trim_start_matches("UTC")),
             ClockZone::Named(_) => write!(f, " {}", self.zone),
         }
     }
 }
 
 impl FromStr for DailyTime {
-    type Err = NotADailyTime;
+    type Err = ParseDailyTimeError;
 
-    fn from_str(text: &str) -> Result<Self, NotADailyTime> {
+    fn from_str(text: &str) -> Result<Self, ParseDailyTimeError> {
         let (time, zone) = text.split_at(text.find(['+', '-', ' ']).unwrap_or(text.len()));
         let zone = match zone.split_at_checked(1) {
             None => Some(ClockZone::UTC),
             Some((" ", name)) => ClockZone::named(name.trim_start()),
-            Some(("-", distance)) => minutes(distance, 15).map(|minutes| ClockZone::Ahead(-minutes)),
-            Some((_, distance)) => minutes(distance, 15).map(ClockZone::Ahead),
+            Some(("-", distance)) => minutes(distance, 15).map(|minutes| ClockZone::Offset(-minutes)),
+            Some((_, distance)) => minutes(distance, 15).map(ClockZone::Offset),
         };
-        Ok(Self { minute: minutes(time, 24).ok_or(NotADailyTime)?, zone: zone.ok_or(NotADailyTime)? })
+        Ok(Self {
+            minute: minutes(time, 24).ok_or(ParseDailyTimeError)?,
+            zone: zone.ok_or(ParseDailyTimeError)?,
+        })
     }
 }
 
@@ -107,8 +110,8 @@ fn minutes(text: &str, hours: i32) -> Option<i32> {
 }
 
 impl TryFrom<String> for DailyTime {
-    type Error = NotADailyTime;
-    fn try_from(text: String) -> Result<Self, NotADailyTime> {
+    type Error = ParseDailyTimeError;
+    fn try_from(text: String) -> Result<Self, ParseDailyTimeError> {
         text.parse()
     }
 }
@@ -133,7 +136,7 @@ mod tests {
         for bad in
             ["", "3:0", "24:00", "03:60", "03", "03:00Z", "03:00+1", "03:00+15:00", "03:00 +01:00", "é"]
         {
-            assert_eq!(bad.parse::<DailyTime>(), Err(NotADailyTime), "{bad}");
+            assert_eq!(bad.parse::<DailyTime>(), Err(ParseDailyTimeError), "{bad}");
         }
     }
 
@@ -164,7 +167,7 @@ mod tests {
     proptest! {
         #[test]
         fn it_comes_once_in_any_day(minute in 0..24 * 60, ahead in -899..900, now in 2_000_000_000_000_u64..3_000_000_000_000) {
-            let time = DailyTime { minute, zone: ClockZone::Ahead(ahead) };
+            let time = DailyTime { minute, zone: ClockZone::Offset(ahead) };
             let last = time.last(Timestamp(now));
             prop_assert!(last.0 <= now && now - last.0 < Span::hours(24).0);
             prop_assert_eq!(time.last(last), last);

@@ -6,7 +6,7 @@ use super::LdapsSettings;
 use crate::directory::{CLIENT_CONTROLLER, DEFAULT_CONTROLLER};
 use std::collections::BTreeSet;
 
-const END_OF_CERTIFICATE: &str = "-----END CERTIFICATE-----";
+const PEM_END: &str = "-----END CERTIFICATE-----";
 
 impl LdapsSettings {
     /// The fields that would send the password to a destination that `known` does not have. A field that only removes
@@ -40,10 +40,10 @@ impl LdapsSettings {
 
 fn trusted(authorities: &str) -> BTreeSet<String> {
     // The same certificates may have been saved in another form before.
-    let plain = passquorum_text::Certificates::read(authorities.as_bytes()).map(|found| found.to_pem());
+    let plain = passquorum_text::CertificateFile::read(authorities.as_bytes()).map(|found| found.to_pem());
     let authorities = plain.as_deref().unwrap_or(authorities);
     let text = |part: &str| part.split_whitespace().collect::<String>();
-    authorities.split(END_OF_CERTIFICATE).map(text).filter(|part| !part.is_empty()).collect()
+    authorities.split(PEM_END).map(text).filter(|part| !part.is_empty()).collect()
 }
 
 #[cfg(test)]
@@ -68,7 +68,7 @@ mod tests {
     }
 
     fn authority(names: &[&str]) -> String {
-        let one = |name: &&str| format!("-----BEGIN CERTIFICATE-----\n{name}\n{END_OF_CERTIFICATE}\n");
+        let one = |name: &&str| format!("-----BEGIN CERTIFICATE-----\n{name}\n{PEM_END}\n");
         names.iter().map(one).collect()
     }
 

@@ -6,7 +6,7 @@
 //! value is shown, and no path of a webhook's address.
 
 use super::{Logo, RealmConfig};
-use crate::mail::Notices;
+use crate::email::NoticeRecipients;
 use crate::policy::helpdesk::HelpdeskPolicy;
 use crate::types::time::Span;
 use crate::webhook::ReceiverUrl;
@@ -19,11 +19,11 @@ use std::collections::BTreeMap;
 const OBJECT_LISTS: [&str; 3] = ["connections", "policies", "workflows"];
 
 /// Fields whose number is a span.
-const SPANS: [&str; 8] =
+const SPAN_FIELDS: [&str; 8] =
     ["session", "duration", "reset_after", "life", "valid_for", "pause", "timeout", "fresh_for"];
 
 /// Fields whose text is a sealed value.
-const SEALED: [&str; 7] = [
+const SEALED_FIELDS: [&str; 7] = [
     "scim.token",
     "].credential",
     "bind_password",
@@ -34,10 +34,10 @@ const SEALED: [&str; 7] = [
 ];
 
 /// The maximum number of fields in a summary.
-const SUMMARY_FIELDS: usize = 20;
+const MAX_SUMMARY_FIELDS: usize = 20;
 
 /// The maximum number of characters of all names in a summary, which is stored in the audit.
-const SUMMARY_LENGTH: usize = 1000;
+const MAX_SUMMARY_LEN: usize = 1000;
 
 /// An object that differs between the versions.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -94,8 +94,8 @@ impl ObjectDifference {
 /// Returns the objects that differ, sorted by path. Ignores the revision.
 #[must_use]
 pub fn differences(before: &RealmConfig, after: &RealmConfig) -> Vec<ObjectDifference> {
-    let before = Objects::of(before);
-    let after = Objects::of(after);
+    let before = ConfigObjects::of(before);
+    let after = ConfigObjects::of(after);
     let mut keys: Vec<&String> = before.found.keys().chain(after.found.keys()).collect();
     keys.sort_unstable();
     keys.dedup();
@@ -118,10 +118,10 @@ pub fn summary(differences: &[ObjectDifference]) -> String {
             }
         }
     }
-    let more = named.len().saturating_sub(SUMMARY_FIELDS);
-    named.truncate(SUMMARY_FIELDS);
+    let more = named.len().saturating_sub(MAX_SUMMARY_FIELDS);
+    named.truncate(MAX_SUMMARY_FIELDS);
     let mut text = named.join(", ");
-    if let Some((end, _)) = text.char_indices().nth(SUMMARY_LENGTH) {
+    if let Some((end, _)) = text.char_indices().nth(MAX_SUMMARY_LEN) {
         text.truncate(end);
         text.push('…');
     }
@@ -132,7 +132,7 @@ pub fn summary(differences: &[ObjectDifference]) -> String {
     }
 }
 
-fn difference(before: Option<&Object>, after: Option<&Object>) -> Option<ObjectDifference> {
+fn difference(before: Option<&ConfigObject>, after: Option<&ConfigObject>) -> Option<ObjectDifference> {
     let change = match (before, after) {
         (None, _) => ObjectChange::Added,
         (_, None) => ObjectChange::Removed,
@@ -142,22 +142,22 @@ fn difference(before: Option<&Object>, after: Option<&Object>) -> Option<ObjectD
         before.into_iter().chain(after).flat_map(|object| object.leaves.keys()).collect();
     keys.sort_unstable();
     keys.dedup();
-    let leaf = |object: Option<&Object>, key| object.and_then(|object| object.leaves.get(key).cloned());
+    let leaf = |object: Option<&ConfigObject>, key| object.and_then(|object| object.leaves.get(key).cloned());
     let fields: Vec<_> =
         keys.into_iter().filter_map(|key| compared(leaf(before, key), leaf(after, key))).collect();
-    let Name { label: object, path, .. } = before.or(after)?.name.clone();
+    let ItemName { label: object, path, .. } = before.or(after)?.name.clone();
     (!fields.is_empty()).then_some(ObjectDifference { object, path, change, fields })
 }
 
-fn compared(before: Option<Leaf>, after: Option<Leaf>) -> Option<FieldDifference> {
-    let Name { label: field, path, .. } = before.as_ref().or(after.as_ref())?.name.clone();
+fn compared(before: Option<LeafField>, after: Option<LeafField>) -> Option<FieldDifference> {
+    let ItemName { label: field, path, .. } = before.as_ref().or(after.as_ref())?.name.clone();
     let before = before.map(|leaf| leaf.content);
     let after = after.map(|leaf| leaf.content);
     if before == after {
         return None;
     }
     let (before, after) = match (before, after) {
-        (Some(Content::Order(one)), Some(Content::Order(other))) => {
+        (Some(LeafContent::Order(one)), Some(LeafContent::Order(other))) => {
             let (one, other) = (in_common(&one, &other), in_common(&other, &one));
             if one == other {
                 return None;
@@ -165,36 +165,36 @@ fn compared(before: Option<Leaf>, after: Option<Leaf>) -> Option<FieldDifference
             (Some(labels(&one)), Some(labels(&other)))
         }
         // Added and removed items are differences of their own.
-        (Some(Content::Order(_)), None) | (None, Some(Content::Order(_))) => return None,
+        (Some(LeafContent::Order(_)), None) | (None, Some(LeafContent::Order(_))) => return None,
         (before, after) => (before.map(|one| one.shown(&field)), after.map(|one| one.shown(&field))),
     };
     Some(FieldDifference { field, path, before, after })
 }
 
 /// The items that another list has too, in this list's order.
-fn in_common(items: &[Name], other: &[Name]) -> Vec<Name> {
+fn in_common(items: &[ItemName], other: &[ItemName]) -> Vec<ItemName> {
     items.iter().filter(|item| other.iter().any(|one| one.key == item.key)).cloned().collect()
 }
 
-fn labels(items: &[Name]) -> String {
+fn labels(items: &[ItemName]) -> String {
     items.iter().map(|item| item.label.as_str()).collect::<Vec<_>>().join(", ")
 }
 
 /// The key that matches an item across versions, and the label that administrators see.
 #[derive(Debug, Clone, Default)]
-struct Name {
+struct ItemName {
     key: String,
     label: String,
     path: Vec<PathPart>,
 }
 
-impl PartialEq for Name {
+impl PartialEq for ItemName {
     fn eq(&self, other: &Self) -> bool {
         self.key == other.key
     }
 }
 
-impl Name {
+impl ItemName {
     fn member(&self, name: &str) -> Self {
         let dot = if self.key.is_empty() { "" } else { "." };
         let path = [self.path.clone(), vec![PathPart::Member(name.to_owned())]].concat();
@@ -209,28 +209,30 @@ impl Name {
 }
 
 /// One object of one version.
-struct Object {
-    name: Name,
-    leaves: BTreeMap<String, Leaf>,
+struct ConfigObject {
+    name: ItemName,
+    leaves: BTreeMap<String, LeafField>,
 }
 
 /// The end of a path in an object.
 #[derive(Clone)]
-struct Leaf {
-    name: Name,
-    content: Content,
+struct LeafField {
+    name: ItemName,
+    content: LeafContent,
 }
 
 #[derive(Clone, PartialEq)]
-enum Content {
+enum LeafContent {
     Value(Value),
-    Order(Vec<Name>),
+    Order(Vec<ItemName>),
 }
 
-impl Content {
+impl LeafContent {
     fn shown(&self, field: &str) -> String {
         match self {
-            Self::Value(_) if SEALED.iter().any(|sealed| field.ends_with(sealed)) => "(sealed)".to_owned(),
+            Self::Value(_) if SEALED_FIELDS.iter().any(|sealed| field.ends_with(sealed)) => {
+                "(sealed)".to_owned()
+            }
             Self::Value(picture) if field.ends_with("looks.logo") || field.ends_with("looks.dark_logo") => {
                 match Logo::deserialize(picture) {
                     Ok(logo) => format!("a picture of {} bytes ({:.8})", logo.as_bytes().len(), logo.hash()),
@@ -244,7 +246,7 @@ impl Content {
                 format!("{} words ({:.8x})", words.lines().count(), Sha256::digest(words))
             }
             Self::Value(Value::String(text)) => text.clone(),
-            Self::Value(Value::Number(length)) if SPANS.iter().any(|span| field.ends_with(span)) => {
+            Self::Value(Value::Number(length)) if SPAN_FIELDS.iter().any(|span| field.ends_with(span)) => {
                 length.as_u64().map_or_else(|| length.to_string(), |length| Span(length).to_string())
             }
             Self::Value(other) => other.to_string(),
@@ -254,13 +256,13 @@ impl Content {
 }
 
 /// The objects of one version. Their keys use ids where there are any.
-struct Objects {
-    found: BTreeMap<String, Object>,
+struct ConfigObjects {
+    found: BTreeMap<String, ConfigObject>,
     /// The names of the policies, for places that have only their ids.
     policies: BTreeMap<String, String>,
 }
 
-impl Objects {
+impl ConfigObjects {
     fn of(config: &RealmConfig) -> Self {
         // A configuration has string keys only, so that it always has a JSON form; without one nothing is shown.
         let mut root = serde_json::to_value(config).unwrap_or_default();
@@ -269,7 +271,7 @@ impl Objects {
         let usual = [
             ("administrators", "role", "full".into()),
             ("policies", "helpdesk", serde_json::to_value(HelpdeskPolicy::default()).unwrap_or_default()),
-            ("policies", "notices", serde_json::to_value(Notices::default()).unwrap_or_default()),
+            ("policies", "notices", serde_json::to_value(NoticeRecipients::default()).unwrap_or_default()),
         ];
         for (list, field, value) in usual {
             for item in root.get_mut(list).and_then(Value::as_array_mut).into_iter().flatten() {
@@ -281,12 +283,12 @@ impl Objects {
         let policies = config.policies.iter().map(|policy| (policy.id.to_string(), policy.name.clone()));
         let mut objects = Self { found: BTreeMap::new(), policies: policies.collect() };
         for (name, value) in root.as_object().into_iter().flatten().filter(|(name, _)| *name != "revision") {
-            objects.collect(value, &Name::default().member(name), &Name::default());
+            objects.collect(value, &ItemName::default().member(name), &ItemName::default());
         }
         objects
     }
 
-    fn collect(&mut self, value: &Value, object: &Name, field: &Name) {
+    fn collect(&mut self, value: &Value, object: &ItemName, field: &ItemName) {
         match value {
             // An empty object still counts as present, such as a rule without days.
             Value::Object(members) if !members.values().all(is_nothing) => {
@@ -301,32 +303,32 @@ impl Objects {
             Value::Array(items) => self.list(items, object, field, &object.key),
             // An unset option does not count as a field.
             Value::Null => {}
-            _ => self.leaf(object, field, Content::Value(value.clone())),
+            _ => self.leaf(object, field, LeafContent::Value(value.clone())),
         }
     }
 
-    fn list(&mut self, items: &[Value], object: &Name, field: &Name, name: &str) {
+    fn list(&mut self, items: &[Value], object: &ItemName, field: &ItemName, name: &str) {
         let named = names(items, &self.policies);
         let holds_objects = OBJECT_LISTS.contains(&name);
         for (item, name) in items.iter().zip(&named) {
             if holds_objects {
                 let list = if field.key.is_empty() { object.clone() } else { object.member(&field.key) };
-                self.collect(item, &list.item(name), &Name::default());
+                self.collect(item, &list.item(name), &ItemName::default());
             } else {
                 self.collect(item, object, &field.item(name));
             }
         }
         if !named.is_empty() {
-            self.leaf(object, &field.member("order"), Content::Order(named));
+            self.leaf(object, &field.member("order"), LeafContent::Order(named));
         }
     }
 
-    fn leaf(&mut self, object: &Name, field: &Name, content: Content) {
+    fn leaf(&mut self, object: &ItemName, field: &ItemName, content: LeafContent) {
         let present = self
             .found
             .entry(object.key.clone())
-            .or_insert_with(|| Object { name: object.clone(), leaves: BTreeMap::new() });
-        present.leaves.insert(field.key.clone(), Leaf { name: field.clone(), content });
+            .or_insert_with(|| ConfigObject { name: object.clone(), leaves: BTreeMap::new() });
+        present.leaves.insert(field.key.clone(), LeafField { name: field.clone(), content });
     }
 }
 
@@ -336,7 +338,7 @@ fn is_nothing(value: &Value) -> bool {
 
 /// The names of a list's items: by id, group, name or address, by text, or else by place. A name that occurs twice
 /// gets a number.
-fn names(items: &[Value], policies: &BTreeMap<String, String>) -> Vec<Name> {
+fn names(items: &[Value], policies: &BTreeMap<String, String>) -> Vec<ItemName> {
     let mut seen: BTreeMap<String, usize> = BTreeMap::new();
     let mut named = Vec::with_capacity(items.len());
     for (index, item) in items.iter().enumerate() {
@@ -348,7 +350,11 @@ fn names(items: &[Value], policies: &BTreeMap<String, String>) -> Vec<Name> {
         let times = seen.entry(key.clone()).or_default();
         *times = times.saturating_add(1);
         let twice = if *times > 1 { format!("#{times}") } else { String::new() };
-        named.push(Name { key: format!("{key}{twice}"), label: format!("{label}{twice}"), path: Vec::new() });
+        named.push(ItemName {
+            key: format!("{key}{twice}"),
+            label: format!("{label}{twice}"),
+            path: Vec::new(),
+        });
     }
     named
 }

@@ -1,9 +1,9 @@
 //! Checks enforcement rules.
 
-use super::{Checker, Fault};
+use super::{ConfigValidator, ValidationError};
 use crate::policy::enforcement::{EnforcementRules, ReminderRule};
 
-impl Checker {
+impl ConfigValidator {
     pub(super) fn enforcement(&mut self, at: &str, rules: &EnforcementRules) {
         if let Some(rule) = &rules.registration {
             self.reminders(&format!("{at}.registration"), rule);
@@ -12,16 +12,16 @@ impl Checker {
             let at = format!("{at}.password_expiry");
             self.reminders(&at, rule);
             if rule.days.is_empty() {
-                self.add(format!("{at}.days"), Fault::NoDay);
+                self.add(format!("{at}.days"), ValidationError::NoDay);
             }
         }
     }
 
     fn reminders(&mut self, at: &str, rule: &ReminderRule) {
         let most = ReminderRule::MAX_REMINDERS;
-        let longest = ReminderRule::LONGEST;
+        let longest = ReminderRule::MAX_DAYS;
         if rule.days.len() > most || rule.days.iter().any(|days| !(1..=longest).contains(days)) {
-            self.add(format!("{at}.days"), Fault::Days { most, longest });
+            self.add(format!("{at}.days"), ValidationError::Days { most, longest });
         }
         self.at_most_100(&format!("{at}.except"), rule.except.len());
         for (index, group) in rule.except.iter().enumerate() {

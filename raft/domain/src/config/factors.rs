@@ -33,18 +33,18 @@ pub struct FactorSettings {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub passkey_domain: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub radius: Option<Radius>,
+    pub radius: Option<RadiusSettings>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub providers: Vec<Provider>,
+    pub providers: Vec<MessageProvider>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub issuers: Vec<Issuer>,
+    pub issuers: Vec<OidcIssuer>,
     #[serde(skip_serializing_if = "StaffSignIn::is_usual")]
     pub staff: StaffSignIn,
 }
 
 impl RealmConfig {
     /// The issuers that serve as a factor although a sign-in there may take only the domain password.
-    pub fn unassured_issuers(&self) -> impl Iterator<Item = &Issuer> {
+    pub fn unassured_issuers(&self) -> impl Iterator<Item = &OidcIssuer> {
         let settings = &self.general.factors;
         settings.issuers.iter().filter(|issuer| issuer.lacks_assurance()).filter(|issuer| {
             let of_policies = self.policies.iter().flat_map(ManagementPolicy::factors);
@@ -54,7 +54,7 @@ impl RealmConfig {
     }
 }
 
-/// A secret among the settings, sealed under [`crate::types::sealed::Purpose::ServiceSecret`].
+/// A secret among the settings, sealed under [`crate::types::sealed::KeyPurpose::ServiceSecret`].
 pub struct ServiceSecret<'a> {
     /// Its path below the settings, such as `radius.servers[0].secret`.
     pub field: String,
@@ -79,23 +79,24 @@ impl FactorSettings {
             false if self.is_usual() => FeatureLevel::START,
             false => FeatureLevel::SEVENTH,
         };
-        let parts = self.sites.iter().map(SiteUrl::needs).chain(self.radius.iter().map(Radius::needs));
-        let parts = parts.chain(self.providers.iter().map(Provider::needs));
-        parts.chain(self.issuers.iter().map(Issuer::needs)).fold(least, Ord::max)
+        let parts =
+            self.sites.iter().map(SiteUrl::needs).chain(self.radius.iter().map(RadiusSettings::needs));
+        let parts = parts.chain(self.providers.iter().map(MessageProvider::needs));
+        parts.chain(self.issuers.iter().map(OidcIssuer::needs)).fold(least, Ord::max)
     }
 
     #[must_use]
-    pub fn provider(&self, name: &Identifier) -> Option<&Provider> {
+    pub fn provider(&self, name: &Identifier) -> Option<&MessageProvider> {
         self.providers.iter().find(|provider| provider.name == *name)
     }
 
     #[must_use]
-    pub fn issuer(&self, name: &Identifier) -> Option<&Issuer> {
+    pub fn issuer(&self, name: &Identifier) -> Option<&OidcIssuer> {
         self.issuers.iter().find(|issuer| issuer.name == *name)
     }
 
     /// The providers that reach a number which the user has registered.
-    pub fn for_registered_numbers(&self) -> impl Iterator<Item = &Provider> {
+    pub fn for_registered_numbers(&self) -> impl Iterator<Item = &MessageProvider> {
         self.providers.iter().filter(|provider| provider.takes_registered_numbers())
     }
 
@@ -127,7 +128,7 @@ impl FactorSettings {
     }
 
     /// What these settings lack for a factor.
-    fn lacks(&self, factor: &Factor) -> Option<FactorFault> {
+    fn lacks(&self, factor: &Factor) -> Option<FactorConfigError> {
         let is_set_up = match factor {
             Factor::App | Factor::RecoveryCode | Factor::Passkey => true,
             Factor::Radius => self.radius.is_some(),
@@ -135,22 +136,22 @@ impl FactorSettings {
             Factor::Identity(name) => self.issuer(name).is_some(),
         };
         if !is_set_up {
-            return Some(FactorFault::NotSetUp(factor.clone()));
+            return Some(FactorConfigError::NotSetUp(factor.clone()));
         }
         if factor.traits().needs_browser && self.sites.is_empty() {
-            return Some(FactorFault::NoSite(factor.clone()));
+            return Some(FactorConfigError::NoSite(factor.clone()));
         }
         if let Factor::Identity(name) = factor
             && self.issuer(name).is_some_and(|issuer| issuer.sign_in_only)
         {
-            return Some(FactorFault::SignInOnly(factor.clone()));
+            return Some(FactorConfigError::SignInOnly(factor.clone()));
         }
         let domain = self.relying_party().filter(|_| *factor == Factor::Passkey)?;
         let is_inside = |host: String| host == domain || host.ends_with(&format!(".{domain}"));
         if domain.parse::<IpAddr>().is_ok() {
-            Some(FactorFault::PasskeyAtAddress)
+            Some(FactorConfigError::PasskeyAtAddress)
         } else if !self.sites.iter().all(|site| is_inside(site.host())) {
-            Some(FactorFault::OutsidePasskeyDomain)
+            Some(FactorConfigError::OutsidePasskeyDomain)
         } else {
             None
         }
@@ -202,7 +203,7 @@ impl FactorSettings {
 /// Why a factor cannot be used as it is set up.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
-pub enum FactorFault {
+pub enum FactorConfigError {
     #[error("{0} is not set up; add it on the page Factors, or in factors.toml")]
     NotSetUp(Factor),
     #[error(
@@ -224,9 +225,9 @@ pub enum FactorFault {
     #[error("use the issuer's address without a query")]
     IssuerAddress,
     #[error(transparent)]
-    Provider(ProviderFault),
+    Provider(ProviderConfigError),
     #[error(transparent)]
-    Staff(StaffFault),
+    Staff(StaffConfigError),
     #[error(
         "{0} only signs staff in; to use it as a factor, require a strong sign-in there on the page Factors"
     )]

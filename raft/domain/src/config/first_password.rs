@@ -1,11 +1,11 @@
 //! Checks the settings of links for a first password.
 
-use super::factors::{Channel, FactorSettings, Parameter, Provider};
-use super::fault::{Unit, between};
-use super::{Checker, Fault};
+use super::factors::{FactorSettings, MessageChannel, MessageProvider, ProviderParameter};
+use super::validation_error::{LimitUnit, between};
+use super::{ConfigValidator, ValidationError};
 use crate::policy::first_password::FirstPasswordSettings;
 
-impl Checker {
+impl ConfigValidator {
     pub(super) fn first_password(
         &mut self,
         at: &str,
@@ -18,17 +18,19 @@ impl Checker {
         ];
         for (field, days, max) in spans {
             if !(1..=max).contains(&days) {
-                self.add(format!("{at}.{field}"), between(1, max.into(), Unit::Days));
+                self.add(format!("{at}.{field}"), between(1, max.into(), LimitUnit::Days));
             }
         }
-        let sends_any_text = |provider: &Provider| {
-            provider.channel == Channel::Sms
+        let sends_any_text = |provider: &MessageProvider| {
+            provider.channel == MessageChannel::Sms
                 && provider.has_own_code()
-                && [Parameter::To, Parameter::Message].into_iter().all(|parameter| provider.uses(parameter))
+                && [ProviderParameter::To, ProviderParameter::Message]
+                    .into_iter()
+                    .all(|parameter| provider.uses(parameter))
         };
         if settings.provider.as_ref().is_some_and(|name| !factors.provider(name).is_some_and(sends_any_text))
         {
-            self.add(format!("{at}.provider"), Fault::NoTextProvider);
+            self.add(format!("{at}.provider"), ValidationError::NoTextProvider);
         }
     }
 }

@@ -1,11 +1,12 @@
 //! Settings of the realm that belong to no policy and no domain connection.
 
 use super::{
-    Checker, Fault, HistorySettings, LogonSettings, Looks, OfflineSettings, PersonalData, ReportSettings,
+    Branding, ConfigValidator, HistorySettings, LogonSettings, OfflineSettings, PersonalData, ReportSettings,
+    ValidationError,
 };
 use crate::authentication::lockout::LockoutSettings;
 use crate::config::attempts::AttemptSettings;
-use crate::config::connected_systems::{ConnectedSystem, FIELD as SYSTEMS};
+use crate::config::connected_systems::{ConnectedSystem, FIELD_PATH as SYSTEMS};
 use crate::config::daily_time::DailyTime;
 use crate::config::factors::{FactorSettings, ServiceSecret};
 use crate::config::languages::LanguageSettings;
@@ -13,9 +14,9 @@ use crate::config::log_rule::LogRule;
 use crate::config::passwords::PasswordSettings;
 use crate::config::schedule::{RunTimes, Schedule, TaskKind};
 use crate::directory::DistinguishedName;
-use crate::mail::MailSettings;
+use crate::email::EmailSettings;
 use crate::policy::scope::UserScope;
-use crate::types::address::{Network, SiteUrl};
+use crate::types::address::{IpNetwork, SiteUrl};
 use crate::types::document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::ConnectionId;
@@ -41,7 +42,7 @@ pub struct GeneralSettings {
     /// The networks that may read a node's status and metrics without a token, besides its own host and the
     /// realm's nodes.
     #[serde(default)]
-    pub monitors: Vec<Network>,
+    pub monitors: Vec<IpNetwork>,
     /// How much the nodes write into their logs, where that differs from their own settings.
     #[serde(default)]
     pub logging: Vec<LogRule>,
@@ -50,7 +51,7 @@ pub struct GeneralSettings {
     pub certificate_life: Span,
     /// How the realm sends mail; not at all by default.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub mail: Option<Box<MailSettings>>,
+    pub mail: Option<Box<EmailSettings>>,
     /// When the leader runs the daily tasks, unless `schedules` overrides it.
     #[serde(default, with = "document::only", skip_serializing_if = "DailyTime::is_usual")]
     pub daily_tasks: DailyTime,
@@ -61,8 +62,8 @@ pub struct GeneralSettings {
     #[serde(default, with = "document::only", skip_serializing_if = "LogonSettings::is_usual")]
     pub logon: LogonSettings,
     /// The organisation's branding.
-    #[serde(default, with = "document::only", skip_serializing_if = "Looks::is_usual")]
-    pub looks: Looks,
+    #[serde(default, with = "document::only", skip_serializing_if = "Branding::is_usual")]
+    pub looks: Branding,
     /// The systems that receive audit records by HTTP; at most [`Webhook::MAX_PER_REALM`].
     #[serde(default, with = "document::only", skip_serializing_if = "Vec::is_empty")]
     pub webhooks: Vec<Webhook>,
@@ -126,7 +127,7 @@ impl GeneralSettings {
             daily_tasks: DailyTime::default(),
             personal_data: PersonalData::default(),
             logon: LogonSettings::default(),
-            looks: Looks::default(),
+            looks: Branding::default(),
             webhooks: Vec::new(),
             leavers: Vec::new(),
             schedules: BTreeMap::new(),
@@ -179,11 +180,11 @@ impl GeneralSettings {
     }
 }
 
-impl Checker {
+impl ConfigValidator {
     pub(super) fn mirror(&mut self, at: &str, mirror: &MirrorSettings) {
         self.connection_id(format!("{at}.connection"), mirror.connection);
         if !mirror.container.as_str().to_lowercase().starts_with("cn=") {
-            self.add(format!("{at}.container"), Fault::ContainerName);
+            self.add(format!("{at}.container"), ValidationError::ContainerName);
         }
     }
 }
@@ -196,12 +197,12 @@ impl GeneralSettings {
     }
 }
 
-impl Checker {
+impl ConfigValidator {
     pub(super) fn offline(&mut self, general: &GeneralSettings) {
-        const AT: &str = "general.offline.computers";
-        self.at_most_100(AT, general.offline.computers.len());
+        const COMPUTERS_PATH: &str = "general.offline.computers";
+        self.at_most_100(COMPUTERS_PATH, general.offline.computers.len());
         if !general.offline.computers.is_empty() && general.mirror.is_none() {
-            self.add(AT.to_owned(), Fault::OfflineWithoutMirror);
+            self.add(COMPUTERS_PATH.to_owned(), ValidationError::OfflineWithoutMirror);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The realm's settings for its history: how long entries stay, and the company's own database.
 
-use super::{Checker, Fault};
+use super::{ConfigValidator, ValidationError};
 use crate::types::address::HostPort;
 use crate::types::sealed::Sealed;
 use crate::types::time::Span;
@@ -22,7 +22,7 @@ pub struct HistoryDatabase {
     pub address: HostPort,
     pub name: String,
     pub user: String,
-    /// Sealed under [`crate::types::sealed::Purpose::ServiceSecret`] with [`HistoryDatabase::context`].
+    /// Sealed under [`crate::types::sealed::KeyPurpose::ServiceSecret`] with [`HistoryDatabase::context`].
     pub password: Sealed,
     /// PEM certificates of the authorities that may sign the server's certificate. Without any, those of the host.
     #[serde(default, skip_serializing_if = "String::is_empty")]
@@ -58,7 +58,7 @@ impl HistorySettings {
 
 impl HistoryDatabase {
     /// The path of the password in the configuration.
-    pub const PASSWORD: &str = "general.history.database.password";
+    pub const PASSWORD_FIELD: &str = "general.history.database.password";
 
     /// What the password is bound to.
     #[must_use]
@@ -79,21 +79,21 @@ impl HistoryDatabase {
     }
 }
 
-impl Checker {
+impl ConfigValidator {
     pub(super) fn history(&mut self, history: &HistorySettings) {
-        const AT: &str = "general.history.database";
+        const FIELD_PATH: &str = "general.history.database";
         if !(1..=3660).contains(&history.retention_days) {
-            self.add("general.history.retention_days".to_owned(), Fault::Retention);
+            self.add("general.history.retention_days".to_owned(), ValidationError::Retention);
         }
         let Some(database) = &history.database else { return };
-        self.text(&format!("{AT}.name"), &database.name, 1..=63);
-        self.text(&format!("{AT}.user"), &database.user, 1..=63);
+        self.text(&format!("{FIELD_PATH}.name"), &database.name, 1..=63);
+        self.text(&format!("{FIELD_PATH}.user"), &database.user, 1..=63);
         let authorities = database.authorities.trim();
         if !authorities.is_empty() && !authorities.contains("-----BEGIN CERTIFICATE-----") {
-            self.add(format!("{AT}.authorities"), Fault::NotAnAuthority);
+            self.add(format!("{FIELD_PATH}.authorities"), ValidationError::NotAnAuthority);
         }
         if database.clear_text && !database.is_on_loopback() {
-            self.add(format!("{AT}.clear_text"), Fault::DatabaseInClear);
+            self.add(format!("{FIELD_PATH}.clear_text"), ValidationError::DatabaseInClear);
         }
     }
 }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Texts in the syntax of Fluent, by their names in the sites' catalogue.
-pub type OwnTexts = BTreeMap<String, String>;
+pub type CustomTexts = BTreeMap<String, String>;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -15,7 +15,7 @@ pub struct LanguageSettings {
     pub offered: BTreeSet<Language>,
     /// Only texts that differ from the program's. The sites check them when they are entered, and pass over one that they cannot read.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub texts: BTreeMap<Language, OwnTexts>,
+    pub texts: BTreeMap<Language, CustomTexts>,
 }
 
 impl LanguageSettings {

@@ -1,21 +1,21 @@
 //! Checks the scopes whose users have left, and whose profiles are removed once a day. Whether a policy still
 //! serves one of them is checked for each user when that runs.
 
-use super::{Checker, Fault};
+use super::{ConfigValidator, ValidationError};
 use crate::policy::scope::UserScope;
 use std::collections::BTreeSet;
 
-impl Checker {
+impl ConfigValidator {
     pub(super) fn leavers(&mut self, at: &str, leavers: &[UserScope]) {
         let mut seen = BTreeSet::new();
         for (index, scope) in leavers.iter().enumerate() {
             let at = format!("{at}[{index}]");
             self.scope(&at, scope);
             if !seen.insert(scope.connection) {
-                self.add(format!("{at}.connection"), Fault::RepeatedDomain);
+                self.add(format!("{at}.connection"), ValidationError::RepeatedDomain);
             }
             if scope.allowed_groups.is_empty() && scope.allowed_ous.is_empty() {
-                self.add(format!("{at}.allowed_ous"), Fault::NobodyLeft);
+                self.add(format!("{at}.allowed_ous"), ValidationError::EmptyLeaverScope);
             }
         }
     }

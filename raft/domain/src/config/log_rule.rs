@@ -41,7 +41,7 @@ impl LogLevel {
 
 /// A part of a node that writes a log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Component {
+pub enum LogComponent {
     /// The node itself: start, stop, listeners, keys.
     Node,
     /// Consensus and the connections between nodes.
@@ -56,7 +56,7 @@ pub enum Component {
     Sites,
 }
 
-impl Component {
+impl LogComponent {
     pub const ALL: [Self; 6] =
         [Self::Node, Self::Raft, Self::Openraft, Self::Storage, Self::Directory, Self::Sites];
 
@@ -80,20 +80,21 @@ pub struct LogRule {
     /// The node, or every node.
     pub node: Option<NodeId>,
     /// `None` matches every component except openraft, which must be named.
-    pub component: Option<Component>,
+    pub component: Option<LogComponent>,
     pub level: LogLevel,
 }
 
 impl LogRule {
-    fn fits(&self, node: NodeId, component: Component) -> bool {
-        let component_fits = self.component.map_or(component != Component::Openraft, |own| own == component);
+    fn fits(&self, node: NodeId, component: LogComponent) -> bool {
+        let component_fits =
+            self.component.map_or(component != LogComponent::Openraft, |own| own == component);
         self.node.is_none_or(|own| own == node) && component_fits
     }
 }
 
 /// The level of the last rule that matches this node and component.
 #[must_use]
-pub fn level_of(rules: &[LogRule], node: NodeId, component: Component) -> Option<LogLevel> {
+pub fn level_of(rules: &[LogRule], node: NodeId, component: LogComponent) -> Option<LogLevel> {
     rules.iter().rev().find(|rule| rule.fits(node, component)).map(|rule| rule.level)
 }
 
@@ -102,7 +103,7 @@ pub fn level_of(rules: &[LogRule], node: NodeId, component: Component) -> Option
     "use [NODE:][COMPONENT=]LEVEL, such as debug, raft=trace or 3:sites=debug; components are node, raft, openraft, \
      storage, directory and sites, levels error, warn, info, debug and trace"
 )]
-pub struct NotALogRule;
+pub struct ParseLogRuleError;
 
 impl fmt::Display for LogRule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -117,21 +118,22 @@ impl fmt::Display for LogRule {
 }
 
 impl FromStr for LogRule {
-    type Err = NotALogRule;
+    type Err = ParseLogRuleError;
 
-    fn from_str(text: &str) -> Result<Self, NotALogRule> {
+    fn from_str(text: &str) -> Result<Self, ParseLogRuleError> {
         let (node, rest) = match text.split_once(':') {
-            Some((node, rest)) => (Some(NodeId(node.parse().map_err(|_| NotALogRule)?)), rest),
+            Some((node, rest)) => (Some(NodeId(node.parse().map_err(|_| ParseLogRuleError)?)), rest),
             None => (None, text),
         };
         let (component, level) = match rest.split_once('=') {
             Some((name, level)) => {
-                let component = Component::ALL.into_iter().find(|component| component.as_str() == name);
-                (Some(component.ok_or(NotALogRule)?), level)
+                let component = LogComponent::ALL.into_iter().find(|component| component.as_str() == name);
+                (Some(component.ok_or(ParseLogRuleError)?), level)
             }
             None => (None, rest),
         };
-        let level = LogLevel::ALL.into_iter().find(|known| known.as_str() == level).ok_or(NotALogRule)?;
+        let level =
+            LogLevel::ALL.into_iter().find(|known| known.as_str() == level).ok_or(ParseLogRuleError)?;
         Ok(Self { node, component, level })
     }
 }
@@ -143,9 +145,9 @@ impl From<LogRule> for String {
 }
 
 impl TryFrom<String> for LogRule {
-    type Error = NotALogRule;
+    type Error = ParseLogRuleError;
 
-    fn try_from(text: String) -> Result<Self, NotALogRule> {
+    fn try_from(text: String) -> Result<Self, ParseLogRuleError> {
         text.parse()
     }
 }
@@ -175,7 +177,7 @@ mod tests {
             "1:2:debug",
             "Debug",
         ] {
-            assert_eq!(bad.parse::<LogRule>(), Err(NotALogRule), "{bad}");
+            assert_eq!(bad.parse::<LogRule>(), Err(ParseLogRuleError), "{bad}");
         }
     }
 
@@ -183,11 +185,11 @@ mod tests {
     fn the_last_rule_that_fits_counts() {
         let rules = rules(&["warn", "raft=debug", "2:trace", "2:raft=info"]);
         let of = |node, component| level_of(&rules, NodeId(node), component);
-        assert_eq!(of(1, Component::Sites), Some(LogLevel::Warn));
-        assert_eq!(of(1, Component::Raft), Some(LogLevel::Debug));
-        assert_eq!(of(2, Component::Sites), Some(LogLevel::Trace));
-        assert_eq!(of(2, Component::Raft), Some(LogLevel::Info));
-        assert_eq!(of(2, Component::Openraft), None, "the library is as loud as it is told by name");
-        assert_eq!(level_of(&[], NodeId(1), Component::Node), None);
+        assert_eq!(of(1, LogComponent::Sites), Some(LogLevel::Warn));
+        assert_eq!(of(1, LogComponent::Raft), Some(LogLevel::Debug));
+        assert_eq!(of(2, LogComponent::Sites), Some(LogLevel::Trace));
+        assert_eq!(of(2, LogComponent::Raft), Some(LogLevel::Info));
+        assert_eq!(of(2, LogComponent::Openraft), None, "the library is as loud as it is told by name");
+        assert_eq!(level_of(&[], NodeId(1), LogComponent::Node), None);
     }
 }

@@ -27,13 +27,13 @@ pub struct PersonSearch {
     pub most: u32,
     /// What is shown of each besides the display name.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    pub shown: BTreeSet<ShownAttribute>,
+    pub shown: BTreeSet<VisibleAttribute>,
 }
 
 /// The attributes that anonymous visitors may see: just enough to distinguish two users of the same name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum ShownAttribute {
+pub enum VisibleAttribute {
     Department,
     Title,
     Company,
@@ -47,7 +47,7 @@ impl PersonSearch {
     pub const MAX_USERS: u32 = 20;
 }
 
-impl ShownAttribute {
+impl VisibleAttribute {
     pub const ALL: [Self; 6] =
         [Self::Department, Self::Title, Self::Company, Self::Office, Self::City, Self::Mail];
 

@@ -1,13 +1,13 @@
 //! Checks a policy's list of methods, and puts it in the place of the activities that stand for it.
 
 use super::factors::FactorSettings;
-use super::{Checker, Fault, RealmConfig};
+use super::{ConfigValidator, RealmConfig, ValidationError};
 use crate::policy::ManagementPolicy;
 use crate::policy::methods::{ListedMethod, MethodList};
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::{
-    Activity, AuthenticationMethods, EditProfile, Factor, RegisterMethods, Registrable, RegistrationGoal,
-    Workflow,
+    Activity, AuthenticationMethods, EditProfile, Factor, RegisterMethods, RegistrableMethod,
+    RegistrationGoal, Workflow,
 };
 use crate::types::time::Timestamp;
 use std::collections::BTreeSet;
@@ -30,7 +30,8 @@ impl RealmConfig {
             let settings = RegisterMethods { offered: offered.clone(), least: 0, goal };
             (!offered.is_empty()).then_some(Activity::RegisterMethods(settings))
         };
-        let may_need_more = list.questions_until.is_some() || offered.contains(&Registrable::RecoveryCodes);
+        let may_need_more =
+            list.questions_until.is_some() || offered.contains(&RegistrableMethod::RecoveryCodes);
         let mut steps = Vec::new();
         let mut is_check_due = false;
         for activity in &workflow.activities {
@@ -45,7 +46,7 @@ impl RealmConfig {
                     is_check_due = may_need_more;
                 }
                 _ if !registers => steps.push(activity.clone()),
-                _ if offered.iter().eq([&Registrable::Questions]) => {
+                _ if offered.iter().eq([&RegistrableMethod::Questions]) => {
                     steps.push(Activity::EditProfile(EditProfile::default()));
                 }
                 _ => steps.extend(register(RegistrationGoal::PassList)),
@@ -67,29 +68,29 @@ fn proof(list: &MethodList, mut choice: AuthenticationMethods, now: Timestamp) -
     }
 }
 
-fn registrable(list: &MethodList, factors: &FactorSettings) -> BTreeSet<Registrable> {
+fn registrable(list: &MethodList, factors: &FactorSettings) -> BTreeSet<RegistrableMethod> {
     let of = |method: &ListedMethod| match method {
-        ListedMethod::Questions => Some(Registrable::Questions),
-        ListedMethod::EmailCode => Some(Registrable::PrivateAddress),
-        ListedMethod::Factor(Factor::Passkey) => Some(Registrable::Passkey),
-        ListedMethod::Factor(Factor::App) => Some(Registrable::App),
-        ListedMethod::Factor(Factor::RecoveryCode) => Some(Registrable::RecoveryCodes),
+        ListedMethod::Questions => Some(RegistrableMethod::Questions),
+        ListedMethod::EmailCode => Some(RegistrableMethod::PrivateAddress),
+        ListedMethod::Factor(Factor::Passkey) => Some(RegistrableMethod::Passkey),
+        ListedMethod::Factor(Factor::App) => Some(RegistrableMethod::App),
+        ListedMethod::Factor(Factor::RecoveryCode) => Some(RegistrableMethod::RecoveryCodes),
         ListedMethod::Factor(Factor::Provider(name)) => factors
             .for_registered_numbers()
             .any(|provider| provider.name == *name)
-            .then_some(Registrable::Phone),
+            .then_some(RegistrableMethod::Phone),
         ListedMethod::Factor(Factor::Radius | Factor::Identity(_)) => None,
     };
     list.offered.iter().filter_map(of).collect()
 }
 
-impl Checker {
+impl ConfigValidator {
     pub(super) fn method_list(&mut self, at: &str, policy: &ManagementPolicy) {
         self.groups(&format!("{at}.safeguards.protected_groups"), &policy.safeguards.protected_groups);
         let (Some(list), Some(choice)) = (&policy.methods, policy.method_choice()) else {
             for (index, workflow) in policy.workflows.iter().enumerate() {
                 if workflow.activities.iter().any(Activity::follows_policy_methods) {
-                    self.add(format!("{at}.workflows[{index}].activities"), Fault::NoMethodList);
+                    self.add(format!("{at}.workflows[{index}].activities"), ValidationError::NoMethodList);
                 }
             }
             return;
@@ -97,16 +98,16 @@ impl Checker {
         let offered = format!("{at}.methods.offered");
         let different: BTreeSet<_> = list.offered.iter().map(ToString::to_string).collect();
         if different.len() != list.offered.len() || different.len() > MethodList::MAX_METHODS {
-            self.add(offered.clone(), Fault::RepeatedMethod);
+            self.add(offered.clone(), ValidationError::RepeatedMethod);
         } else if !choice.is_attainable() {
-            self.add(format!("{at}.methods.needs.methods"), Fault::TooFewMethods);
+            self.add(format!("{at}.methods.needs.methods"), ValidationError::TooFewMethods);
         }
         list.factors().for_each(|factor| self.factor(&offered, factor));
         if list.offered.contains(&ListedMethod::EmailCode) && !self.sends_mail {
-            self.add(offered, Fault::NoMailServer);
+            self.add(offered, ValidationError::NoMailServer);
         }
         if list.offers_questions() && list.questions_until.is_some() {
-            self.add(format!("{at}.methods.questions_until"), Fault::QuestionsOffered);
+            self.add(format!("{at}.methods.questions_until"), ValidationError::QuestionsOffered);
         }
         if let Some(privileged) = &list.privileged {
             self.groups(&format!("{at}.methods.privileged.groups"), &privileged.groups);

@@ -3,7 +3,7 @@
 mod check;
 mod precedence;
 
-pub use check::PasswordFault;
+pub use check::PasswordConfigError;
 
 use super::RealmConfig;
 use super::connected_systems::ConnectedSystem;
@@ -11,9 +11,9 @@ use crate::directory::DistinguishedName;
 use crate::policy::password_policy::{PasswordPolicy, PasswordScope, PolicyMode};
 use crate::policy::scope::UserScope;
 use crate::types::ids::{ConnectionId, RealmId};
-use passquorum_rules::controller::published::{self, OnFailure, RuleSet};
+use passquorum_rules::controller::published::{self, FailureMode, RuleSet};
 use passquorum_rules::rule::Rule;
-use passquorum_rules::scope::{Choice, Scope};
+use passquorum_rules::scope::{PolicyScope, SelectedPolicies};
 use passquorum_rules::words::WordLists;
 use serde::{Deserialize, Serialize};
 
@@ -39,7 +39,7 @@ pub struct ControllerSettings {
     /// The object that holds the rules. It is created if it is missing, but its parent must exist.
     pub container: DistinguishedName,
     #[serde(default)]
-    pub on_failure: OnFailure,
+    pub on_failure: FailureMode,
     /// Whether the leader leaves the controllers unasked, and knows only what their agents report.
     #[serde(default)]
     pub without_proof: bool,
@@ -47,7 +47,7 @@ pub struct ControllerSettings {
 
 impl PasswordSettings {
     /// The most bytes of all word lists. They are part of each revision of the configuration.
-    pub const MOST_LIST_BYTES: usize = 500_000;
+    pub const MAX_LIST_BYTES: usize = 500_000;
 
     #[must_use]
     pub fn is_usual(&self) -> bool {
@@ -95,10 +95,12 @@ impl RealmConfig {
         &self,
         connection: ConnectionId,
         belongs_to: &[DistinguishedName],
-    ) -> Choice<&PasswordPolicy> {
+    ) -> SelectedPolicies<&PasswordPolicy> {
         let scopes = self.password_scopes(connection);
         let including = scopes.filter(|(_, scope)| scope.names().includes(|name| belongs_to.contains(name)));
-        Choice::among(including.map(|(policy, _)| policy), |policy| policy.mode == PolicyMode::Shadow)
+        SelectedPolicies::among(including.map(|(policy, _)| policy), |policy| {
+            policy.mode == PolicyMode::Shadow
+        })
     }
 
     /// What the controllers of a domain get. The caller adds the list of breached passwords.
@@ -106,9 +108,9 @@ impl RealmConfig {
     pub fn rule_set(&self, realm: RealmId, domain: &ControllerSettings) -> RuleSet {
         let text = |names: &[DistinguishedName]| names.iter().map(ToString::to_string).collect();
         let own = self.password_scopes(domain.connection).map(|(policy, scope)| {
-            for_controllers(policy, Scope::Both { ous: text(&scope.ous), groups: text(&scope.groups) })
+            for_controllers(policy, PolicyScope::Both { ous: text(&scope.ous), groups: text(&scope.groups) })
         });
-        let either = |scope: &UserScope| Scope::Either {
+        let either = |scope: &UserScope| PolicyScope::Either {
             ous: text(&scope.allowed_ous),
             groups: text(&scope.allowed_groups),
             denied_ous: text(&scope.denied_ous),
@@ -136,17 +138,22 @@ pub fn no_rules(realm: RealmId, container: &DistinguishedName) -> RuleSet {
     RuleSet {
         realm: realm.to_string(),
         container: container.to_string(),
-        on_failure: OnFailure::Open,
+        on_failure: FailureMode::Open,
         policies: Vec::new(),
         lists: WordLists::new(),
         breaches: None,
     }
 }
 
-fn for_controllers(policy: &PasswordPolicy, scope: Scope) -> published::Policy {
+fn for_controllers(policy: &PasswordPolicy, scope: PolicyScope) -> published::PublishedPolicy {
     let everywhere = policy.rules.iter().filter(|rule| rule.holds_everywhere());
     let rules = everywhere.map(|rule| rule.rule.clone()).collect();
-    published::Policy { name: policy.name.clone(), shadow: policy.mode == PolicyMode::Shadow, scope, rules }
+    published::PublishedPolicy {
+        name: policy.name.clone(),
+        shadow: policy.mode == PolicyMode::Shadow,
+        scope,
+        rules,
+    }
 }
 
 #[cfg(test)]

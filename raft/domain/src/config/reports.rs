@@ -1,7 +1,7 @@
 //! The realm's settings for reports: which ones it mails, and how many users it expects to serve.
 
-use super::{Checker, Fault, Unit};
-use crate::mail::MailAddress;
+use super::{ConfigValidator, LimitUnit, ValidationError};
+use crate::email::EmailAddress;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -15,8 +15,10 @@ pub enum ReportKind {
     UserActions,
     HelpdeskActions,
     Operators,
-    MostLocked,
-    MostHelped,
+    #[serde(rename = "most-locked")]
+    TopLocked,
+    #[serde(rename = "most-helped")]
+    TopHelped,
     ExpiringPasswords,
     Resets,
     UserMethods,
@@ -39,8 +41,8 @@ impl ReportKind {
         Self::UserActions,
         Self::HelpdeskActions,
         Self::Operators,
-        Self::MostLocked,
-        Self::MostHelped,
+        Self::TopLocked,
+        Self::TopHelped,
         Self::ExpiringPasswords,
         Self::Resets,
         Self::UserMethods,
@@ -58,8 +60,8 @@ impl ReportKind {
             Self::UserActions => "user-actions",
             Self::HelpdeskActions => "helpdesk-actions",
             Self::Operators => "operators",
-            Self::MostLocked => "most-locked",
-            Self::MostHelped => "most-helped",
+            Self::TopLocked => "most-locked",
+            Self::TopHelped => "most-helped",
             Self::ExpiringPasswords => "expiring-passwords",
             Self::Resets => "resets",
             Self::UserMethods => "user-methods",
@@ -82,8 +84,8 @@ impl ReportKind {
             }
             Self::HelpdeskActions => "What operators did, and for whom.",
             Self::Operators => "How many resets, unlocks and passcodes each operator handled.",
-            Self::MostLocked => "The users with the most locks and wrong attempts. Many can mean an attack.",
-            Self::MostHelped => "The users who needed the helpdesk most.",
+            Self::TopLocked => "The users with the most locks and wrong attempts. Many can mean an attack.",
+            Self::TopHelped => "The users who needed the helpdesk most.",
             Self::ExpiringPasswords => "Whose password expires soon, earliest first.",
             Self::Resets => "One row for each password reset, by the user or by the helpdesk.",
             Self::UserMethods => "The passkeys, apps and other methods that each user has registered.",
@@ -103,8 +105,8 @@ impl ReportKind {
             | Self::UserActions
             | Self::HelpdeskActions
             | Self::Operators
-            | Self::MostLocked
-            | Self::MostHelped
+            | Self::TopLocked
+            | Self::TopHelped
             | Self::Resets
             | Self::Audit => Some(PeriodDirection::Past),
         }
@@ -120,8 +122,8 @@ impl ReportKind {
             Self::UserActions => "User action history",
             Self::HelpdeskActions => "Helpdesk actions",
             Self::Operators => "Operator activity",
-            Self::MostLocked => "Users locked most often",
-            Self::MostHelped => "Users helped most often",
+            Self::TopLocked => "Users locked most often",
+            Self::TopHelped => "Users helped most often",
             Self::ExpiringPasswords => "Expiring passwords",
             Self::Resets => "Password resets",
             Self::UserMethods => "Methods of each user",
@@ -143,7 +145,7 @@ pub struct ReportSettings {
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub mailed: BTreeSet<ReportKind>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub recipients: Vec<MailAddress>,
+    pub recipients: Vec<EmailAddress>,
     /// The length of a mailed report's period.
     pub days: u16,
     /// With more served users than this the Admin site warns. Nothing is blocked.
@@ -159,7 +161,7 @@ impl Default for ReportSettings {
 
 impl ReportSettings {
     /// With every report mailed, this many recipients fill a small part of the outbox.
-    const MOST_RECIPIENTS: usize = 10;
+    const MAX_RECIPIENTS: usize = 10;
 
     #[must_use]
     pub fn is_usual(&self) -> bool {
@@ -173,20 +175,20 @@ impl ReportSettings {
     }
 }
 
-impl Checker {
+impl ConfigValidator {
     pub(super) fn reports(&mut self, reports: &ReportSettings) {
         let at = |field| format!("general.reports.{field}");
-        if reports.recipients.len() > ReportSettings::MOST_RECIPIENTS {
+        if reports.recipients.len() > ReportSettings::MAX_RECIPIENTS {
             self.add(
                 at("recipients"),
-                Fault::AtMost { most: ReportSettings::MOST_RECIPIENTS, of: Unit::Entries },
+                ValidationError::OverLimit { most: ReportSettings::MAX_RECIPIENTS, of: LimitUnit::Entries },
             );
         }
         if reports.recipients.is_empty() && !reports.mailed.is_empty() {
-            self.add(at("recipients"), Fault::ReportsWithoutRecipient);
+            self.add(at("recipients"), ValidationError::ReportsWithoutRecipient);
         }
         if !(1..=366).contains(&reports.days) {
-            self.add(at("days"), Fault::Between { least: 1, most: 366, of: Unit::Days });
+            self.add(at("days"), ValidationError::Between { least: 1, most: 366, of: LimitUnit::Days });
         }
     }
 }

@@ -5,11 +5,11 @@
 //! that asks for less. So they may not add users to the policy, hide what is done, or make anybody an operator.
 //! docs/roles.md has the reasons.
 
-use super::{Checker, Fault, ObjectDifference, RealmConfig, differences};
+use super::{ConfigValidator, ObjectDifference, RealmConfig, ValidationError, differences};
 use crate::config::admin_role::AdminRole;
 use crate::policy::ManagementPolicy;
 use crate::policy::helpdesk::{HelpdeskPolicy, HelpdeskWorkflow};
-use crate::policy::workflow::{Activity, CustomActivity, Hooks, Workflow};
+use crate::policy::workflow::{Activity, ActivityHooks, CustomActivity, Workflow};
 use crate::types::ids::PolicyId;
 use std::collections::BTreeSet;
 
@@ -141,7 +141,7 @@ impl ManagementPolicy {
     /// Whether an activity runs no command of the nodes, or is in this policy unchanged.
     fn has_command_of(&self, activity: &Activity) -> bool {
         /// A custom activity, or the additions around a built-in one.
-        fn own(activity: &Activity) -> (Option<&CustomActivity>, Option<&Hooks>) {
+        fn own(activity: &Activity) -> (Option<&CustomActivity>, Option<&ActivityHooks>) {
             match activity {
                 Activity::Custom(custom) => (Some(&**custom), None),
                 built_in => (None, built_in.around()),
@@ -152,20 +152,20 @@ impl ManagementPolicy {
     }
 }
 
-impl Checker {
+impl ConfigValidator {
     pub(super) fn administrators(&mut self, config: &RealmConfig) {
         for (index, group) in config.administrators.iter().enumerate() {
             self.connection_id(format!("administrators[{index}].connection"), group.connection);
             let AdminRole::PolicyAdministrator(policies) = &group.role else { continue };
             let at = format!("administrators[{index}].role");
             if policies.is_empty() {
-                self.add(at, Fault::NoPolicy);
+                self.add(at, ValidationError::NoPolicy);
             } else if policies.iter().any(|id| config.policy(*id).is_none()) {
-                self.add(at, Fault::UnknownPolicy);
+                self.add(at, ValidationError::UnknownPolicy);
             }
         }
         if !config.administrators.is_empty() && !config.has_full_role() {
-            self.add("administrators".to_owned(), Fault::NoFullRole);
+            self.add("administrators".to_owned(), ValidationError::NoFullRole);
         }
     }
 
@@ -173,7 +173,7 @@ impl Checker {
     pub(super) fn keeps_full_role(&mut self, before: &RealmConfig, after: &RealmConfig) {
         let is_gone = before.has_full_role() && after.administrators.is_empty();
         if is_gone {
-            self.add("administrators".to_owned(), Fault::NoFullRole);
+            self.add("administrators".to_owned(), ValidationError::NoFullRole);
         }
     }
 }
@@ -185,7 +185,7 @@ mod tests {
     use crate::config::admin_role::AdministratorGroup;
     use crate::config::{ConfigChange, DirectoryEndpoint, DomainConnection, summary};
     use crate::directory::DistinguishedName;
-    use crate::mail::Notices;
+    use crate::email::NoticeRecipients;
     use crate::policy::enforcement::EnforcementRules;
     use crate::policy::qa::QaPolicy;
     use crate::policy::scope::{RoleScope, UserScope};
@@ -219,7 +219,7 @@ mod tests {
             lockout: LockoutSettings::DEFAULT,
             password_rules: Vec::new(),
             workflows: Vec::new(),
-            notices: Notices::default(),
+            notices: NoticeRecipients::default(),
             helpdesk: HelpdeskPolicy::default(),
             enforcement: EnforcementRules::default(),
             methods: None,
@@ -306,7 +306,11 @@ mod tests {
         );
         let steps = |command: Option<&str>| {
             let command = command.map(|name| name.parse().unwrap());
-            let around = Hooks { script: "fn pre_load(run) {}".to_owned(), command, ..Hooks::default() };
+            let around = ActivityHooks {
+                script: "fn pre_load(run) {}".to_owned(),
+                command,
+                ..ActivityHooks::default()
+            };
             let custom = CustomActivity {
                 name: "Badge".to_owned(),
                 command: around.command.clone(),
@@ -330,7 +334,7 @@ mod tests {
         }
         let mut silent = present.clone();
         let mut workflow = Workflow::defaults(|| WorkflowId(Uuid::from_u128(9))).remove(0);
-        workflow.notices = Some(Notices { user: false, administrators: false });
+        workflow.notices = Some(NoticeRecipients { user: false, administrators: false });
         silent.policies[0].workflows.push(workflow);
         let found = summary(&present.beyond_policies(&own, &silent));
         assert!(found.starts_with("policies[One].workflows") && found.contains("notices"), "{found}");

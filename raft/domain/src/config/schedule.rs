@@ -10,11 +10,11 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-const NAMES: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
+const WEEKDAY_NAMES: [&str; 7] = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"];
 const EVERY_DAY: u8 = 0b111_1111;
-const NEVER: &str = "never";
+const NEVER_KEYWORD: &str = "never";
 /// How late a run may still start after its day has ended. A restarting node or another task may delay it.
-const LATE: Span = Span::hours(6);
+const MAX_START_DELAY: Span = Span::hours(6);
 
 /// A kind of task; each may have days and a time of its own.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -105,7 +105,7 @@ impl RunTimes {
     #[must_use]
     pub fn has_come(self, since: Timestamp, now: Timestamp) -> bool {
         let last = self.at.last(now);
-        last > since && self.is_on(last) && (self.is_on(now) || now.since(last) < LATE)
+        last > since && self.is_on(last) && (self.is_on(now) || now.since(last) < MAX_START_DELAY)
     }
 
     /// Whether a moment is on one of the days.
@@ -118,7 +118,7 @@ impl RunTimes {
 #[error(
     "these are no days and no time; use mon-fri 07:00 Europe/Berlin, mon wed, 22:30 for UTC, 22:30+01:00, or never"
 )]
-pub struct NotASchedule;
+pub struct ParseScheduleError;
 
 impl fmt::Display for Schedule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -133,9 +133,10 @@ impl fmt::Display for Schedule {
 /// Formats the days. Consecutive days become a range such as `mon-fri`.
 fn named(days: u8) -> String {
     if days == 0 {
-        return NEVER.to_owned();
+        return NEVER_KEYWORD.to_owned();
     }
-    let chosen: Vec<(u32, &str)> = (0_u32..).zip(NAMES).filter(|(day, _)| (days >> day) & 1 == 1).collect();
+    let chosen: Vec<(u32, &str)> =
+        (0_u32..).zip(WEEKDAY_NAMES).filter(|(day, _)| (days >> day) & 1 == 1).collect();
     let rows = chosen.chunk_by(|(day, _), (next, _)| day + 1 == *next);
     let names = rows.filter_map(|row| {
         let ((_, first), (_, last)) = row.first().zip(row.last())?;
@@ -145,26 +146,26 @@ fn named(days: u8) -> String {
 }
 
 impl FromStr for Schedule {
-    type Err = NotASchedule;
+    type Err = ParseScheduleError;
 
-    fn from_str(text: &str) -> Result<Self, NotASchedule> {
+    fn from_str(text: &str) -> Result<Self, ParseScheduleError> {
         let mut words: Vec<&str> = text.split_whitespace().collect();
         let time = words.iter().position(|word| word.contains(':')).map(|at| words.split_off(at).join(" "));
-        let at = time.map(|time| time.parse::<DailyTime>()).transpose().map_err(|_| NotASchedule)?;
+        let at = time.map(|time| time.parse::<DailyTime>()).transpose().map_err(|_| ParseScheduleError)?;
         let words: Vec<_> = words.into_iter().map(str::to_ascii_lowercase).collect();
         let days = match words.as_slice() {
             [] => at.map(|_| EVERY_DAY),
-            [word] if *word == NEVER => Some(0),
+            [word] if *word == NEVER_KEYWORD => Some(0),
             words => words.iter().try_fold(0_u8, |days, word| Some(days | read(word)?)),
         };
-        Ok(Self { days: days.ok_or(NotASchedule)?, at })
+        Ok(Self { days: days.ok_or(ParseScheduleError)?, at })
     }
 }
 
 /// Parses `mon` or a range such as `sun-thu`. A range may wrap around the end of the week.
 fn read(word: &str) -> Option<u8> {
     let (first, last) = word.split_once('-').unwrap_or((word, word));
-    let place = |name: &str| NAMES.iter().position(|known| *known == name);
+    let place = |name: &str| WEEKDAY_NAMES.iter().position(|known| *known == name);
     let first = place(first)?;
     let last = place(last)?;
     let more = (last + 7 - first) % 7;
@@ -172,8 +173,8 @@ fn read(word: &str) -> Option<u8> {
 }
 
 impl TryFrom<String> for Schedule {
-    type Error = NotASchedule;
-    fn try_from(text: String) -> Result<Self, NotASchedule> {
+    type Error = ParseScheduleError;
+    fn try_from(text: String) -> Result<Self, ParseScheduleError> {
         text.parse()
     }
 }
@@ -227,7 +228,7 @@ mod tests {
         for bad in
             ["", " ", "7:0", "07:00 mon", "07:00 08:00", "monday", "mon-", "-", "mon,tue", "mon never", "é"]
         {
-            assert_eq!(bad.parse::<Schedule>(), Err(NotASchedule), "{bad}");
+            assert_eq!(bad.parse::<Schedule>(), Err(ParseScheduleError), "{bad}");
         }
     }
 

@@ -1,7 +1,7 @@
 //! All parts of the configuration that need a domain share one connection. This module finds where each is used,
 //! and whether a change would make a second one for the same users.
 
-use super::{ConfigChange, DirectoryEndpoint, DomainConnection, Problem, RealmConfig};
+use super::{ConfigChange, ConfigProblem, DirectoryEndpoint, DomainConnection, RealmConfig};
 use crate::config::factors::FactorSettings;
 use crate::directory::{DirectoryId, NamingRoot, UserId, UserRef};
 use crate::policy::scope::RoleScope;
@@ -107,7 +107,7 @@ impl RealmConfig {
     /// Returns a problem for each duplicate connection that a change would add. Existing duplicates pass. The check
     /// runs before the change is proposed, since a realm configured before this rule must stay editable.
     #[must_use]
-    pub fn doubled_by(&self, change: &ConfigChange) -> Vec<Problem> {
+    pub fn doubled_by(&self, change: &ConfigChange) -> Vec<ConfigProblem> {
         let Ok(next) = self.with(change.clone()) else { return Vec::new() };
         let were_two = |one: &DomainConnection, other: &DomainConnection| {
             let one = self.connection(one.id);
@@ -123,7 +123,7 @@ impl RealmConfig {
                     "the connection {} reaches the same users; share that one, or search below an OU of its own",
                     other.alias
                 );
-                problems.push(Problem { field: format!("connections[{place}].base"), message });
+                problems.push(ConfigProblem { field: format!("connections[{place}].base"), message });
             }
         }
         problems

@@ -7,46 +7,47 @@ use std::collections::BTreeSet;
 
 /// Why a change cannot be undone.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum CannotUndo {
+pub enum UndoError {
     /// A later change touched the same place.
     #[error("changed again since: {}", .0.join(", "))]
     ChangedSince(Vec<String>),
     /// Later changes depend on it.
     #[error("what came after it cannot be without it: {0}")]
-    Needed(String),
+    StillRequired(String),
 }
 
 /// Returns `present` with the change from `before` to `after` reverted.
 ///
 /// # Errors
-/// [`CannotUndo::ChangedSince`] lists the fields that were changed again. [`CannotUndo::Needed`] means that the result
+/// [`UndoError::ChangedSince`] lists the fields that were changed again. [`UndoError::StillRequired`] means that the result
 /// does not deserialise as a configuration.
 pub fn undone(
     before: &RealmConfig,
     after: &RealmConfig,
     present: &RealmConfig,
-) -> Result<RealmConfig, CannotUndo> {
+) -> Result<RealmConfig, UndoError> {
     let tree = |config: &RealmConfig| {
         let same = RealmConfig { revision: present.revision, ..config.clone() };
-        serde_json::to_value(same).map_err(|error| CannotUndo::Needed(error.to_string()))
+        serde_json::to_value(same).map_err(|error| UndoError::StillRequired(error.to_string()))
     };
     let before = tree(before)?;
     let after = tree(after)?;
     let present = tree(present)?;
-    let mut undo = Undo { again: Vec::new() };
+    let mut undo = UndoMerger { again: Vec::new() };
     let merged = undo.merge("", Some(&before), Some(&after), Some(&present));
     if !undo.again.is_empty() {
-        return Err(CannotUndo::ChangedSince(undo.again));
+        return Err(UndoError::ChangedSince(undo.again));
     }
-    serde_json::from_value(merged.unwrap_or_default()).map_err(|error| CannotUndo::Needed(error.to_string()))
+    serde_json::from_value(merged.unwrap_or_default())
+        .map_err(|error| UndoError::StillRequired(error.to_string()))
 }
 
-struct Undo {
+struct UndoMerger {
     /// Places that were changed again.
     again: Vec<String>,
 }
 
-impl Undo {
+impl UndoMerger {
     fn merge(
         &mut self,
         at: &str,
@@ -209,7 +210,7 @@ mod tests {
         second.general.session = Span::hours(2);
         let third = renamed(&second, "Third");
         let refused = undone(&first, &second, &third).unwrap_err();
-        assert_eq!(refused, CannotUndo::ChangedSince(vec!["general.organisation".into()]));
+        assert_eq!(refused, UndoError::ChangedSince(vec!["general.organisation".into()]));
         assert_eq!(refused.to_string(), "changed again since: general.organisation");
     }
 
@@ -222,7 +223,7 @@ mod tests {
         assert_eq!(undo(&[1, 2, 3], &[1, 3], &[4, 1, 3]), Ok(vec![4, 1, 2, 3]));
         assert_eq!(undo(&[1, 2], &[2], &[2]), Ok(vec![1, 2]));
         assert_eq!(undo(&[1, 2], &[2, 1], &[2, 3, 1]), Ok(vec![1, 3, 2]));
-        let again = CannotUndo::ChangedSince(vec!["connections.order".into()]);
+        let again = UndoError::ChangedSince(vec!["connections.order".into()]);
         assert_eq!(undo(&[1, 2, 3], &[3, 2, 1], &[2, 3, 1]), Err(again));
     }
 
@@ -233,6 +234,6 @@ mod tests {
         let mut present = after.clone();
         present.connections[1].profile_attribute = "info".into();
         let refused = undone(&before, &after, &present).unwrap_err();
-        assert_eq!(refused, CannotUndo::ChangedSince(vec!["connections[C2]".into()]));
+        assert_eq!(refused, UndoError::ChangedSince(vec!["connections[C2]".into()]));
     }
 }

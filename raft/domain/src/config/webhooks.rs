@@ -1,14 +1,16 @@
 //! Checks webhooks, and hides parts of their addresses.
 //!
-//! Path and query of an address may hold a token. For readers who may not see it, [`KEPT`] stands in their place.
-//! When such an address is saved again, [`KEPT`] stands for what the realm has stored.
+//! Path and query of an address may hold a token. For readers who may not see it, [`REDACTED_PATH`] stands in their place.
+//! When such an address is saved again, [`REDACTED_PATH`] stands for what the realm has stored.
 
-use super::{Checker, ConfigChange, Fault, Named, Problem, RealmConfig, Unit};
+use super::{
+    ConfigChange, ConfigObjectKind, ConfigProblem, ConfigValidator, LimitUnit, RealmConfig, ValidationError,
+};
 use crate::types::ids::WebhookId;
 use crate::webhook::{ReceiverUrl, Webhook};
 use std::collections::BTreeSet;
 
-const KEPT: &str = "/(kept)";
+const REDACTED_PATH: &str = "/(kept)";
 
 impl ReceiverUrl {
     /// The address with its path and query hidden, since they may hold a secret.
@@ -16,7 +18,7 @@ impl ReceiverUrl {
     pub fn without_path(&self) -> Self {
         let Self::Http(url) = self else { return self.clone() };
         let (scheme, _) = url.as_str().split_once("://").unwrap_or_default();
-        let hidden = format!("{scheme}://{}{KEPT}", url.authority());
+        let hidden = format!("{scheme}://{}{REDACTED_PATH}", url.authority());
         match hidden.parse() {
             Ok(hidden) if url.path() != "/" => hidden,
             // There is no path to hide. Parsing cannot fail: any host name leaves room for the placeholder.
@@ -27,14 +29,14 @@ impl ReceiverUrl {
 
 impl Webhook {
     /// The message when an address refers to the stored one, and there is none.
-    pub const NO_KEPT_URL: &str =
+    pub const NO_STORED_URL_MESSAGE: &str =
         "the realm keeps no path for this webhook at this host; give the whole address";
 
     /// Resolves a placeholder path to the webhook's stored address; `None` if none matches. Other addresses are
     /// returned unchanged.
     #[must_use]
     pub fn meant_url(kept: &[Self], id: WebhookId, url: &ReceiverUrl) -> Option<ReceiverUrl> {
-        if !matches!(url, ReceiverUrl::Http(url) if url.path() == KEPT) {
+        if !matches!(url, ReceiverUrl::Http(url) if url.path() == REDACTED_PATH) {
             return Some(url.clone());
         }
         let kept = kept.iter().find(|kept| kept.id == id && kept.url.without_path() == *url);
@@ -55,7 +57,7 @@ impl RealmConfig {
 
     /// Replaces the placeholders in a change's webhook addresses with the stored paths. Returns a problem for each
     /// placeholder that has no stored path.
-    pub fn with_kept_addresses(&self, mut change: ConfigChange) -> Result<ConfigChange, Vec<Problem>> {
+    pub fn with_kept_addresses(&self, mut change: ConfigChange) -> Result<ConfigChange, Vec<ConfigProblem>> {
         let webhooks = match &mut change {
             ConfigChange::SetGeneral(general) => &mut general.webhooks,
             ConfigChange::Replace(config) => &mut config.general.webhooks,
@@ -65,9 +67,9 @@ impl RealmConfig {
         for (index, webhook) in webhooks.iter_mut().enumerate() {
             match Webhook::meant_url(&self.general.webhooks, webhook.id, &webhook.url) {
                 Some(url) => webhook.url = url,
-                None => problems.push(Problem {
+                None => problems.push(ConfigProblem {
                     field: format!("general.webhooks[{index}].url"),
-                    message: Webhook::NO_KEPT_URL.to_owned(),
+                    message: Webhook::NO_STORED_URL_MESSAGE.to_owned(),
                 }),
             }
         }
@@ -75,7 +77,7 @@ impl RealmConfig {
     }
 }
 
-impl Checker {
+impl ConfigValidator {
     fn webhook_access(&mut self, at: &str, webhook: &Webhook) {
         let is_syslog = webhook.url.is_syslog();
         let has_tokens = webhook.token_url.is_some();
@@ -83,10 +85,10 @@ impl Checker {
         self.text(&format!("{at}.token_scope"), &webhook.token_scope, 0..=500);
         let has_client = !webhook.token_client.is_empty() || !webhook.token_scope.is_empty();
         for (is_wrong, field, fault) in [
-            (is_syslog && webhook.credential.is_some(), "credential", Fault::NotForSyslog),
-            (!is_syslog && webhook.line_feed, "line_feed", Fault::OnlyForSyslog),
-            (has_tokens && webhook.credential.is_none(), "credential", Fault::IncompleteClient),
-            (has_client && !has_tokens, "token_url", Fault::IncompleteClient),
+            (is_syslog && webhook.credential.is_some(), "credential", ValidationError::NotForSyslog),
+            (!is_syslog && webhook.line_feed, "line_feed", ValidationError::OnlyForSyslog),
+            (has_tokens && webhook.credential.is_none(), "credential", ValidationError::IncompleteClient),
+            (has_client && !has_tokens, "token_url", ValidationError::IncompleteClient),
         ] {
             if is_wrong {
                 self.add(format!("{at}.{field}"), fault);
@@ -96,7 +98,10 @@ impl Checker {
 
     pub(super) fn webhooks(&mut self, at: &str, webhooks: &[Webhook]) {
         if webhooks.len() > Webhook::MAX_PER_REALM {
-            self.add(at.to_owned(), Fault::AtMost { most: Webhook::MAX_PER_REALM, of: Unit::Webhooks });
+            self.add(
+                at.to_owned(),
+                ValidationError::OverLimit { most: Webhook::MAX_PER_REALM, of: LimitUnit::Webhooks },
+            );
         }
         let mut names = BTreeSet::new();
         let mut ids = BTreeSet::new();
@@ -104,21 +109,21 @@ impl Checker {
             let at = format!("{at}[{index}]");
             self.text(&format!("{at}.name"), &webhook.name, 1..=100);
             if !names.insert(webhook.name.to_lowercase()) {
-                self.add(format!("{at}.name"), Fault::RepeatedName(Named::Webhook));
+                self.add(format!("{at}.name"), ValidationError::RepeatedName(ConfigObjectKind::Webhook));
             }
             if !ids.insert(webhook.id) {
-                self.add(format!("{at}.id"), Fault::RepeatedId(Named::Webhook));
+                self.add(format!("{at}.id"), ValidationError::RepeatedId(ConfigObjectKind::Webhook));
             }
             if webhook.events.is_empty() {
-                self.add(format!("{at}.events"), Fault::NoEvent);
+                self.add(format!("{at}.events"), ValidationError::NoEvent);
             }
             if webhook.format.is_native() && (webhook.url.is_syslog() || !webhook.details.is_empty()) {
-                self.add(format!("{at}.format"), Fault::NativeFormat);
+                self.add(format!("{at}.format"), ValidationError::NativeFormat);
             }
             self.webhook_access(&at, webhook);
             let authorities = webhook.authorities.trim();
             if !authorities.is_empty() && !authorities.contains("-----BEGIN CERTIFICATE-----") {
-                self.add(format!("{at}.authorities"), Fault::NotAnAuthority);
+                self.add(format!("{at}.authorities"), ValidationError::NotAnAuthority);
             }
         }
     }

@@ -1,7 +1,7 @@
 //! A computer of the domain, as offline reset needs to know it.
 
 use super::{NameError, ObjectGuid};
-use passquorum_offline::record::Enrolment;
+use passquorum_offline::record::ComputerEnrolment;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -12,7 +12,7 @@ pub struct ComputerName(String);
 
 impl ComputerName {
     /// The most characters of an account's name.
-    pub const MAX: usize = 20;
+    pub const MAX_LEN: usize = 20;
 
     /// Takes the name also as `DOMAIN\name$` and as a DNS name.
     pub fn parse(typed: &str) -> Result<Self, NameError> {
@@ -21,8 +21,8 @@ impl ComputerName {
             name.unwrap_or_default().trim_matches(|letter: char| letter == '$' || letter.is_whitespace());
         if name.is_empty() {
             Err(NameError::Empty)
-        } else if name.chars().count() > Self::MAX {
-            Err(NameError::TooLong { max: Self::MAX })
+        } else if name.chars().count() > Self::MAX_LEN {
+            Err(NameError::TooLong { max: Self::MAX_LEN })
         } else if name.contains(|letter: char| letter.is_control() || "/:*?\"<>|".contains(letter)) {
             Err(NameError::BadCharacter)
         } else {
@@ -57,14 +57,14 @@ impl TryFrom<String> for ComputerName {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Computer {
+pub struct ComputerAccount {
     pub guid: ObjectGuid,
     pub name: ComputerName,
     pub is_disabled: bool,
     /// Whether it belongs to one of the groups that were asked about.
     pub is_member: bool,
     /// What it has published below its account.
-    pub enrolment: Option<Enrolment>,
+    pub enrolment: Option<ComputerEnrolment>,
 }
 
 #[cfg(test)]

@@ -17,7 +17,7 @@ pub enum DirectoryKind {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use active-directory, openldap, 389 or ad-lds")]
-pub struct UnknownDirectoryKind;
+pub struct ParseDirectoryKindError;
 
 impl DirectoryKind {
     pub const ALL: [Self; 4] = [Self::ActiveDirectory, Self::Openldap, Self::Ds389, Self::AdLds];
@@ -67,9 +67,12 @@ impl fmt::Display for DirectoryKind {
 }
 
 impl FromStr for DirectoryKind {
-    type Err = UnknownDirectoryKind;
+    type Err = ParseDirectoryKindError;
 
-    fn from_str(text: &str) -> Result<Self, UnknownDirectoryKind> {
-        Self::ALL.into_iter().find(|kind| kind.name().eq_ignore_ascii_case(text)).ok_or(UnknownDirectoryKind)
+    fn from_str(text: &str) -> Result<Self, ParseDirectoryKindError> {
+        Self::ALL
+            .into_iter()
+            .find(|kind| kind.name().eq_ignore_ascii_case(text))
+            .ok_or(ParseDirectoryKindError)
     }
 }

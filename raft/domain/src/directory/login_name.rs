@@ -28,7 +28,7 @@ pub enum LoginName {
 
 impl LoginName {
     /// The most characters that are accepted (a UPN may have 1,024; none in use is near that).
-    pub const MAX: usize = 320;
+    pub const MAX_LEN: usize = 320;
 
     /// Derives the kind of name from its form. Only the directory decides which visible differences count.
     pub fn parse(text: &str) -> Result<Self, NameError> {
@@ -37,8 +37,8 @@ impl LoginName {
         if text.is_empty() {
             return Err(NameError::Empty);
         }
-        if text.chars().nth(Self::MAX).is_some() {
-            return Err(NameError::TooLong { max: Self::MAX });
+        if text.chars().nth(Self::MAX_LEN).is_some() {
+            return Err(NameError::TooLong { max: Self::MAX_LEN });
         }
         if text.chars().any(char::is_control) {
             return Err(NameError::BadCharacter);

@@ -8,25 +8,25 @@ use passquorum_text::{unaccented, visible};
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum PersonQuery {
     /// The user with this mail address.
-    Mail(String),
+    Email(String),
     /// Users whose names start with these words.
     Names(Vec<String>),
-    /// For operators: each word begins one of [`Self::INDEXED`], or an address in [`Self::ALIASES`].
-    Beginnings(Vec<String>),
-    /// For operators: each word is a part of one of [`Self::SCANNED`], or the digits are a part of one of
-    /// [`Self::TELEPHONES`]. No index helps here, so a directory returns what it has found after [`Self::SCAN_LIMIT`].
-    Parts { words: Vec<String>, digits: Option<String> },
+    /// For operators: each word begins one of [`Self::INDEXED_ATTRIBUTES`], or an address in [`Self::ALIAS_ATTRIBUTE`].
+    Prefixes(Vec<String>),
+    /// For operators: each word is a part of one of [`Self::SCANNED_ATTRIBUTES`], or the digits are a part of one of
+    /// [`Self::PHONE_ATTRIBUTES`]. No index helps here, so a directory returns what it has found after [`Self::SCAN_TIMEOUT`].
+    Substrings { words: Vec<String>, digits: Option<String> },
 }
 
 impl PersonQuery {
     /// The most characters that are accepted.
-    pub const MAX: usize = 100;
+    pub const MAX_LEN: usize = 100;
     /// The most words that are searched for.
-    const MOST_WORDS: usize = 5;
+    const MAX_WORDS: usize = 5;
     /// The attributes with names for which Active Directory has an index by default.
-    pub const INDEXED: [&'static str; 6] =
+    pub const INDEXED_ATTRIBUTES: [&'static str; 6] =
         ["displayName", "givenName", "sn", "sAMAccountName", "userPrincipalName", "mail"];
-    pub const SCANNED: [&'static str; 8] = [
+    pub const SCANNED_ATTRIBUTES: [&'static str; 8] = [
         "displayName",
         "givenName",
         "sn",
@@ -37,9 +37,9 @@ impl PersonQuery {
         "employeeID",
     ];
     /// The user's further email addresses, each after `smtp:`. It has an index too.
-    pub const ALIASES: &'static str = "proxyAddresses";
-    pub const TELEPHONES: [&'static str; 2] = ["telephoneNumber", "mobile"];
-    pub const SCAN_LIMIT: Span = Span(6000);
+    pub const ALIAS_ATTRIBUTE: &'static str = "proxyAddresses";
+    pub const PHONE_ATTRIBUTES: [&'static str; 2] = ["telephoneNumber", "mobile"];
+    pub const SCAN_TIMEOUT: Span = Span(6000);
 
     /// Accepts a mail address or names, with at least two letters or digits in all. Keeps the first five words.
     ///
@@ -48,7 +48,7 @@ impl PersonQuery {
     pub fn parse(text: &str) -> Result<Self, NameError> {
         let text = Self::checked(text, 2)?;
         if text.contains('@') {
-            return Ok(Self::Mail(text));
+            return Ok(Self::Email(text));
         }
         Ok(Self::Names(Self::words(&text)))
     }
@@ -62,7 +62,7 @@ impl PersonQuery {
         let is_name = |c: char| c >= '\u{3400}' && c.is_alphabetic();
         let text = Self::checked(text, if text.contains(is_name) { 1 } else { 2 })?;
         let words = Self::words(&text);
-        Ok([Self::Beginnings(words.clone()), Self::Parts { words, digits: telephone_digits(&text) }])
+        Ok([Self::Prefixes(words.clone()), Self::Substrings { words, digits: telephone_digits(&text) }])
     }
 
     /// Address books write names as "Stone, Carol", and users copy them. A `*` adds nothing to a search for parts.
@@ -70,14 +70,14 @@ impl PersonQuery {
         let words = text.split(|c: char| {
             c.is_whitespace() || matches!(c, '*' | ',' | '\u{60c}' | '\u{3001}' | '\u{ff0c}')
         });
-        words.filter(|word| !word.is_empty()).take(Self::MOST_WORDS).map(str::to_owned).collect()
+        words.filter(|word| !word.is_empty()).take(Self::MAX_WORDS).map(str::to_owned).collect()
     }
 
     fn checked(text: &str, shortest: usize) -> Result<String, NameError> {
         let text = visible(text);
         let text = text.trim();
-        if text.chars().nth(Self::MAX).is_some() {
-            return Err(NameError::TooLong { max: Self::MAX });
+        if text.chars().nth(Self::MAX_LEN).is_some() {
+            return Err(NameError::TooLong { max: Self::MAX_LEN });
         }
         if text.chars().any(char::is_control) {
             return Err(NameError::BadCharacter);
@@ -109,16 +109,18 @@ impl PersonQuery {
             words.iter().all(|word| own.iter().any(|own| has(own, &unaccented(word))))
         };
         match self {
-            Self::Mail(wanted) => lower(&["mail"]).contains(&unaccented(wanted)),
+            Self::Email(wanted) => lower(&["mail"]).contains(&unaccented(wanted)),
             Self::Names(words) => each(words, names().collect(), |own, word| own.starts_with(word)),
-            Self::Beginnings(words) => {
-                each(words, names().chain(lower(&Self::INDEXED)).collect(), |own, word| own.starts_with(word))
+            Self::Prefixes(words) => {
+                each(words, names().chain(lower(&Self::INDEXED_ATTRIBUTES)).collect(), |own, word| {
+                    own.starts_with(word)
+                })
             }
-            Self::Parts { words, digits } => {
+            Self::Substrings { words, digits } => {
                 let is_called = |digits: &String| {
-                    lower(&Self::TELEPHONES).iter().any(|own| digits_of(own).contains(digits.as_str()))
+                    lower(&Self::PHONE_ATTRIBUTES).iter().any(|own| digits_of(own).contains(digits.as_str()))
                 };
-                each(words, lower(&Self::SCANNED), |own, word| own.contains(word))
+                each(words, lower(&Self::SCANNED_ATTRIBUTES), |own, word| own.contains(word))
                     || digits.as_ref().is_some_and(is_called)
             }
         }
@@ -149,7 +151,7 @@ mod tests {
         let query = |text| PersonQuery::parse(text).unwrap();
         let names = |words: &[&str]| PersonQuery::Names(words.iter().map(ToString::to_string).collect());
         assert_eq!(query(" Sam  Smi "), names(&["Sam", "Smi"]));
-        assert_eq!(query("sam@corp.example"), PersonQuery::Mail("sam@corp.example".into()));
+        assert_eq!(query("sam@corp.example"), PersonQuery::Email("sam@corp.example".into()));
         assert_eq!(query("\u{202a}Marsh, Alice\u{202c}"), names(&["Marsh", "Alice"]));
         assert!(query("WEISS, rene").means("René Weiß", None));
         assert_eq!(query("田中"), names(&["田中"]));

@@ -17,21 +17,21 @@ const LDAPS_PORT: u16 = 636;
 /// The port of LDAP with StartTLS.
 const LDAP_PORT: u16 = 389;
 /// The start of an entry for a server with StartTLS.
-pub const START_TLS: &str = "ldap://";
+pub const START_TLS_SCHEME: &str = "ldap://";
 /// The ports of LDAP in the clear: of a domain, and of the global catalog.
-const IN_CLEAR: [u16; 2] = [LDAP_PORT, 3268];
+const CLEARTEXT_PORTS: [u16; 2] = [LDAP_PORT, 3268];
 /// The global catalog, with StartTLS and over TLS.
-const GLOBAL_CATALOG: [u16; 2] = [3268, 3269];
+const GLOBAL_CATALOG_PORTS: [u16; 2] = [3268, 3269];
 /// Names below these have other uses, so no name server is ever queried for one (RFC 6761, RFC 7686).
-const NOT_IN_DNS: [&str; 3] = ["invalid", "localhost", "onion"];
+const RESERVED_TLDS: [&str; 3] = ["invalid", "localhost", "onion"];
 
 /// One entry in a connection's list of servers. Each `domain` is a DNS name.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Server {
+pub enum ServerEntry {
     /// The controller at this address.
-    At(Address),
+    Host(ControllerAddress),
     /// The controllers of a domain, starting with those in `site`.
-    Of { domain: String, site: Option<AdSite> },
+    Dns { domain: String, site: Option<AdSite> },
     /// The controllers of the connection's own domain, starting with those in this host's site.
     Default { domain: String },
     /// The controller that the visitor's computer uses, if it is listed or belongs to the connection's own domain.
@@ -39,27 +39,29 @@ pub enum Server {
     /// Only the controllers in one site of a domain.
     InSite { domain: String, site: AdSite },
     /// The domain's PDC emulator.
-    PrimaryOf { domain: String },
+    Primary { domain: String },
 }
 
-impl Server {
+impl ServerEntry {
     /// Parses an `ldaps://` or `dns://` entry.
     pub fn parse(text: &str) -> Result<Self, AddressError> {
-        let Some(rest) = text.strip_prefix("dns://") else { return Address::parse(text).map(Self::At) };
+        let Some(rest) = text.strip_prefix("dns://") else {
+            return ControllerAddress::parse(text).map(Self::Host);
+        };
         let (domain, site) = match rest.strip_suffix('/').unwrap_or(rest).split_once('/') {
             Some((domain, site)) => (domain, Some(site)),
             None => (rest.strip_suffix('/').unwrap_or(rest), None),
         };
-        let site = site.map(AdSite::parse).transpose().map_err(|_| AddressError::Form)?;
+        let site = site.map(AdSite::parse).transpose().map_err(|_| AddressError::Malformed)?;
         if !is_name(domain) {
-            return Err(AddressError::Form);
+            return Err(AddressError::Malformed);
         }
-        Ok(Self::Of { domain: domain.to_lowercase(), site })
+        Ok(Self::Dns { domain: domain.to_lowercase(), site })
     }
 
     /// Parses any entry. `client` and `default` take their domain from the search base.
     pub fn of_connection(text: &str, base: &DistinguishedName) -> Result<Self, AddressError> {
-        let own_domain = || base.dns_domain().ok_or(AddressError::Form);
+        let own_domain = || base.dns_domain().ok_or(AddressError::Malformed);
         match text {
             CLIENT_CONTROLLER => Ok(Self::Client { domain: own_domain()? }),
             DEFAULT_CONTROLLER => Ok(Self::Default { domain: own_domain()? }),
@@ -72,12 +74,12 @@ impl Server {
     pub fn entered(text: &str, base: &DistinguishedName) -> Result<Self, AddressError> {
         let server = Self::of_connection(text, base)?;
         match &server {
-            Self::At(address) if !address.starts_tls && IN_CLEAR.contains(&address.port) => {
-                Err(AddressError::InClear)
+            Self::Host(address) if !address.starts_tls && CLEARTEXT_PORTS.contains(&address.port) => {
+                Err(AddressError::CleartextPort)
             }
-            Self::At(address) if address.is_global_catalog() => Err(AddressError::GlobalCatalog),
-            Self::At(address) if !has_labels(&address.host) => Err(AddressError::Form),
-            Self::Of { domain, .. } if !is_asked_for(domain) => Err(AddressError::NotInDns),
+            Self::Host(address) if address.is_global_catalog() => Err(AddressError::GlobalCatalog),
+            Self::Host(address) if !has_labels(&address.host) => Err(AddressError::Malformed),
+            Self::Dns { domain, .. } if !is_asked_for(domain) => Err(AddressError::NotInDns),
             _ => Ok(server),
         }
     }
@@ -86,7 +88,7 @@ impl Server {
     #[must_use]
     pub fn single(self) -> Option<Self> {
         match self {
-            Self::Of { domain, .. } | Self::Default { domain } => Some(Self::PrimaryOf { domain }),
+            Self::Dns { domain, .. } | Self::Default { domain } => Some(Self::Primary { domain }),
             Self::Client { .. } => None,
             other => Some(other),
         }
@@ -107,12 +109,12 @@ fn has_labels(name: &str) -> bool {
 /// Whether a name server can be queried for a name below this one.
 fn is_asked_for(domain: &str) -> bool {
     let last = domain.trim_end_matches('.').rsplit('.').next().unwrap_or_default();
-    has_labels(domain) && domain.parse::<std::net::IpAddr>().is_err() && !NOT_IN_DNS.contains(&last)
+    has_labels(domain) && domain.parse::<std::net::IpAddr>().is_err() && !RESERVED_TLDS.contains(&last)
 }
 
 /// A domain controller's address.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Address {
+pub struct ControllerAddress {
     host: String,
     port: u16,
     /// The name that the certificate must have. It comes from the configuration, never from DNS (RFC 4513, 3.1.3): any
@@ -129,7 +131,7 @@ pub enum AddressError {
         "use ldaps://host or ldaps://host:port, or ldap://host for StartTLS, with a DNS name or an IPv4 address, or dns://domain or dns://domain/site; in a \
          connection whose base ends with DC= parts also client or default"
     )]
-    Form,
+    Malformed,
     /// The global catalog is read-only.
     #[error(
         "port 3269 is the global catalog, where nothing can be changed: use ldaps://host, which is port 636"
@@ -139,7 +141,7 @@ pub enum AddressError {
     #[error(
         "ports 389 and 3268 are those of LDAP without TLS: use ldaps://host, which is port 636, or ldap://host for StartTLS"
     )]
-    InClear,
+    CleartextPort,
     /// No name server is queried for such a name.
     #[error(
         "use the DNS name of the domain, such as dns://corp.example: no name server is asked for this one"
@@ -147,21 +149,21 @@ pub enum AddressError {
     NotInDns,
 }
 
-impl Address {
+impl ControllerAddress {
     /// `ldaps://host` or `ldaps://host:port`; `ldap://` for StartTLS.
     pub fn parse(text: &str) -> Result<Self, AddressError> {
-        let starts_tls = text.starts_with(START_TLS);
+        let starts_tls = text.starts_with(START_TLS_SCHEME);
         let rest = text
             .strip_prefix("ldaps://")
-            .or_else(|| text.strip_prefix(START_TLS))
-            .ok_or(AddressError::Form)?;
+            .or_else(|| text.strip_prefix(START_TLS_SCHEME))
+            .ok_or(AddressError::Malformed)?;
         let rest = rest.strip_suffix('/').unwrap_or(rest);
         let (host, port) = match rest.split_once(':') {
-            Some((host, port)) => (host, port.parse().map_err(|_| AddressError::Form)?),
+            Some((host, port)) => (host, port.parse().map_err(|_| AddressError::Malformed)?),
             None => (rest, if starts_tls { LDAP_PORT } else { LDAPS_PORT }),
         };
         if !is_name(host) || port == 0 {
-            return Err(AddressError::Form);
+            return Err(AddressError::Malformed);
         }
         let host = host.to_lowercase();
         Ok(Self { certified: host.clone(), host, port, starts_tls })
@@ -181,7 +183,7 @@ impl Address {
     /// Whether it is the port of the global catalog, which can be read but accepts no change.
     #[must_use]
     pub fn is_global_catalog(&self) -> bool {
-        GLOBAL_CATALOG.contains(&self.port)
+        GLOBAL_CATALOG_PORTS.contains(&self.port)
     }
 
     /// Whether the connection begins in clear, and TLS is its first request (RFC 4511, 4.14).
@@ -194,8 +196,8 @@ impl Address {
     #[must_use]
     pub fn url(&self) -> String {
         match (self.starts_tls, self.port) {
-            (true, LDAP_PORT) => format!("{START_TLS}{}", self.host),
-            (true, port) => format!("{START_TLS}{}:{port}", self.host),
+            (true, LDAP_PORT) => format!("{START_TLS_SCHEME}{}", self.host),
+            (true, port) => format!("{START_TLS_SCHEME}{}:{port}", self.host),
             (false, _) => format!("ldaps://{self}"),
         }
     }
@@ -218,7 +220,7 @@ impl Address {
     }
 }
 
-impl fmt::Display for Address {
+impl fmt::Display for ControllerAddress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.port {
             LDAPS_PORT => f.write_str(&self.host),
@@ -233,8 +235,10 @@ mod tests {
 
     #[test]
     fn an_address_is_a_host_and_maybe_a_port() {
-        let shown =
-            |text| Address::parse(text).map(|address| (address.to_string(), address.certified().to_owned()));
+        let shown = |text| {
+            ControllerAddress::parse(text)
+                .map(|address| (address.to_string(), address.certified().to_owned()))
+        };
         assert_eq!(
             shown("ldaps://DC1.corp.example").unwrap(),
             ("dc1.corp.example".into(), "dc1.corp.example".into())
@@ -243,7 +247,7 @@ mod tests {
         for bad in
             ["ldapi://dc1", "ldaps://", "ldaps:///x", "ldaps://a:0", "ldaps://a:b", "ldaps://a@b", "dc1"]
         {
-            assert_eq!(shown(bad), Err(AddressError::Form), "{bad}");
+            assert_eq!(shown(bad), Err(AddressError::Malformed), "{bad}");
         }
     }
 
@@ -251,19 +255,22 @@ mod tests {
     fn a_domain_is_named_with_or_without_a_site() {
         let of = |site: Option<&str>| {
             let site = site.map(|site| AdSite::parse(site).unwrap());
-            Ok(Server::Of { domain: "corp.example".to_owned(), site })
+            Ok(ServerEntry::Dns { domain: "corp.example".to_owned(), site })
         };
-        assert_eq!(Server::parse("dns://Corp.Example"), of(None));
-        assert_eq!(Server::parse("dns://corp.example/"), of(None));
-        assert_eq!(Server::parse("dns://corp.example/Berlin-1"), of(Some("Berlin-1")));
-        assert_eq!(Server::parse("ldaps://dc1"), Ok(Server::At(Address::parse("ldaps://dc1").unwrap())));
+        assert_eq!(ServerEntry::parse("dns://Corp.Example"), of(None));
+        assert_eq!(ServerEntry::parse("dns://corp.example/"), of(None));
+        assert_eq!(ServerEntry::parse("dns://corp.example/Berlin-1"), of(Some("Berlin-1")));
+        assert_eq!(
+            ServerEntry::parse("ldaps://dc1"),
+            Ok(ServerEntry::Host(ControllerAddress::parse("ldaps://dc1").unwrap()))
+        );
         for bad in
             ["dns://", "dns:///Berlin", "dns://corp.example/a.b", "dns://corp.example/a/b", "dns://a b"]
         {
-            assert_eq!(Server::parse(bad), Err(AddressError::Form), "{bad}");
+            assert_eq!(ServerEntry::parse(bad), Err(AddressError::Malformed), "{bad}");
         }
-        let primary = Server::PrimaryOf { domain: "corp.example".to_owned() };
-        assert_eq!(Server::parse("dns://corp.example/Berlin").unwrap().single(), Some(primary));
+        let primary = ServerEntry::Primary { domain: "corp.example".to_owned() };
+        assert_eq!(ServerEntry::parse("dns://corp.example/Berlin").unwrap().single(), Some(primary));
     }
 
     #[test]
@@ -271,16 +278,16 @@ mod tests {
         let base = DistinguishedName::parse("DC=corp,DC=example").unwrap();
         for (text, why) in [
             ("ldaps://dc1.corp.example:3269", AddressError::GlobalCatalog),
-            ("ldaps://dc1:389", AddressError::InClear),
-            ("ldaps://dc1:3268", AddressError::InClear),
-            ("ldaps://dc1..corp.example", AddressError::Form),
+            ("ldaps://dc1:389", AddressError::CleartextPort),
+            ("ldaps://dc1:3268", AddressError::CleartextPort),
+            ("ldaps://dc1..corp.example", AddressError::Malformed),
             ("dns://corp.invalid", AddressError::NotInDns),
             ("dns://localhost", AddressError::NotInDns),
             ("dns://10.0.0.1", AddressError::NotInDns),
             ("dns://corp..example/Bonn", AddressError::NotInDns),
         ] {
-            assert_eq!(Server::entered(text, &base), Err(why), "{text}");
-            assert!(Server::of_connection(text, &base).is_ok(), "{text}");
+            assert_eq!(ServerEntry::entered(text, &base), Err(why), "{text}");
+            assert!(ServerEntry::of_connection(text, &base).is_ok(), "{text}");
         }
         for text in [
             "ldaps://dc1.corp.example.",
@@ -290,10 +297,10 @@ mod tests {
             "dns://corp.example/Zürich",
             "default",
         ] {
-            assert!(Server::entered(text, &base).is_ok(), "{text}");
+            assert!(ServerEntry::entered(text, &base).is_ok(), "{text}");
         }
         for text in ["ldaps://a,ldaps://b", "ldaps://[::1]", "ldaps://a:x", "dc1", "ldapi://dc1"] {
-            assert_eq!(Server::entered(text, &base), Err(AddressError::Form), "{text}");
+            assert_eq!(ServerEntry::entered(text, &base), Err(AddressError::Malformed), "{text}");
         }
     }
 
@@ -301,24 +308,24 @@ mod tests {
     fn the_own_domain_is_that_of_the_base() {
         let base = DistinguishedName::parse("OU=People,DC=Corp,DC=example").unwrap();
         let domain = "corp.example".to_owned();
-        let of = |text: &str| Server::of_connection(text, &base).unwrap();
-        assert_eq!(of("default"), Server::Default { domain: domain.clone() });
-        assert_eq!(of("client"), Server::Client { domain: domain.clone() });
-        assert_eq!(of("default").single(), Some(Server::PrimaryOf { domain }));
+        let of = |text: &str| ServerEntry::of_connection(text, &base).unwrap();
+        assert_eq!(of("default"), ServerEntry::Default { domain: domain.clone() });
+        assert_eq!(of("client"), ServerEntry::Client { domain: domain.clone() });
+        assert_eq!(of("default").single(), Some(ServerEntry::Primary { domain }));
         assert_eq!(of("client").single(), None);
         assert_eq!(
-            Server::of_connection("default", &DistinguishedName::parse("O=corp").unwrap()),
-            Err(AddressError::Form)
+            ServerEntry::of_connection("default", &DistinguishedName::parse("O=corp").unwrap()),
+            Err(AddressError::Malformed)
         );
-        assert_eq!(Server::parse("default"), Err(AddressError::Form));
+        assert_eq!(ServerEntry::parse("default"), Err(AddressError::Malformed));
     }
 
     #[test]
     fn a_controller_that_dns_names_has_to_prove_that_it_is_the_domains() {
-        let located = Address::located("DC1.elsewhere.example", "corp.example").unwrap();
+        let located = ControllerAddress::located("DC1.elsewhere.example", "corp.example").unwrap();
         assert_eq!((located.host(), located.port()), ("dc1.elsewhere.example", 636));
         assert_eq!(located.certified(), "corp.example");
-        let written = Address::parse("ldaps://dc1.elsewhere.example").unwrap();
+        let written = ControllerAddress::parse("ldaps://dc1.elsewhere.example").unwrap();
         assert!(located.is_at(&written));
         assert_ne!(located, written);
     }

@@ -33,7 +33,7 @@ impl ReminderRule {
     /// The most reminders of one rule.
     pub const MAX_REMINDERS: usize = 10;
     /// The largest value allowed in `days`.
-    pub const LONGEST: u16 = 365;
+    pub const MAX_DAYS: u16 = 365;
 
     /// A rule without exceptions.
     #[must_use]

@@ -1,24 +1,24 @@
 //! Generated passwords: drawn from random bytes, easy to read aloud, and valid by the user's rules.
 
 use crate::authentication::secret::Password;
-use passquorum_rules::facts::Facts;
-use passquorum_rules::requirement::{CharacterKind, Requirement};
+use passquorum_rules::context::RuleContext;
+use passquorum_rules::requirement::{CharacterKind, PasswordRequirement};
 use zeroize::Zeroizing;
 
 /// The number of random bytes for one password.
-pub const RANDOM: usize = 512;
+pub const RANDOM_BYTES: usize = 512;
 
 /// How many groups of four characters a password has, unless the rules need more or allow fewer: about 71 bits.
-const USUAL_GROUPS: usize = 4;
+const DEFAULT_GROUPS: usize = 4;
 
-const CAPITAL: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZ";
-const SMALL: &[u8] = b"abcdefghijkmnpqrstuvwxyz";
-const DIGIT: &[u8] = b"23456789";
-const ANY: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnpqrstuvwxyz23456789";
+const UPPERCASE_CHARS: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZ";
+const LOWERCASE_CHARS: &[u8] = b"abcdefghijkmnpqrstuvwxyz";
+const DIGIT_CHARS: &[u8] = b"23456789";
+const ALL_CHARS: &[u8] = b"ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnpqrstuvwxyz23456789";
 
 /// Each group has a capital letter, a small one and a digit, and no characters that look alike. A separator stands
 /// between the groups. So the password has every kind of character.
-const GROUP: [&[u8]; 4] = [CAPITAL, SMALL, DIGIT, ANY];
+const GROUP_ALPHABETS: [&[u8]; 4] = [UPPERCASE_CHARS, LOWERCASE_CHARS, DIGIT_CHARS, ALL_CHARS];
 
 /// The separators in order of preference. The last one is for rules that allow only letters and digits.
 const SEPARATORS: [char; 4] = ['-', '.', '+', 'x'];
@@ -26,20 +26,26 @@ const SEPARATORS: [char; 4] = ['-', '.', '+', 'x'];
 /// A password from these bytes. `None` if the rules refuse it, for example because it contains a name, or if
 /// no password of this form can satisfy them.
 #[must_use]
-pub fn made_of(random: &[u8; RANDOM], requirements: &[Requirement], facts: &Facts<'_>) -> Option<Password> {
+pub fn made_of(
+    random: &[u8; RANDOM_BYTES],
+    requirements: &[PasswordRequirement],
+    facts: &RuleContext<'_>,
+) -> Option<Password> {
     let mut least = 0;
     let mut most = u32::MAX;
     let mut listed = None;
     for requirement in requirements {
         match requirement {
-            Requirement::MinLength(min) => least = least.max(*min),
-            Requirement::MaxLength(max) => most = most.min(*max),
-            Requirement::AtLeast { kind: CharacterKind::Listed(list), .. } => listed = list.chars().next(),
+            PasswordRequirement::MinLength(min) => least = least.max(*min),
+            PasswordRequirement::MaxLength(max) => most = most.min(*max),
+            PasswordRequirement::MinOfKind { kind: CharacterKind::Listed(list), .. } => {
+                listed = list.chars().next()
+            }
             _ => {}
         }
     }
     let groups_of = |characters: u32| (characters as usize).saturating_add(1);
-    let groups = USUAL_GROUPS.max(groups_of(least).div_ceil(5)).min(groups_of(most) / 5);
+    let groups = DEFAULT_GROUPS.max(groups_of(least).div_ceil(5)).min(groups_of(most) / 5);
     listed.into_iter().chain(SEPARATORS).find_map(|separator| {
         let password = drawn(random, groups, separator)?;
         requirements
@@ -49,7 +55,7 @@ pub fn made_of(random: &[u8; RANDOM], requirements: &[Requirement], facts: &Fact
     })
 }
 
-fn drawn(random: &[u8; RANDOM], groups: usize, separator: char) -> Option<Password> {
+fn drawn(random: &[u8; RANDOM_BYTES], groups: usize, separator: char) -> Option<Password> {
     let mut text = Zeroizing::new(String::with_capacity(groups.saturating_mul(8)));
     let mut draws =
         random.chunks_exact(2).map(|two| two.iter().fold(0, |sum, byte| sum << 8 | usize::from(*byte)));
@@ -57,7 +63,7 @@ fn drawn(random: &[u8; RANDOM], groups: usize, separator: char) -> Option<Passwo
         if group > 0 {
             text.push(separator);
         }
-        for alphabet in GROUP {
+        for alphabet in GROUP_ALPHABETS {
             let letter = alphabet.get(draws.next()?.checked_rem(alphabet.len())?)?;
             text.push(char::from(*letter));
         }
@@ -68,49 +74,54 @@ fn drawn(random: &[u8; RANDOM], groups: usize, separator: char) -> Option<Passwo
 #[cfg(test)]
 mod tests {
     use super::*;
-    use passquorum_rules::facts::Owner;
+    use passquorum_rules::context::AccountDetails;
     use passquorum_rules::words::WordLists;
     use proptest::prelude::*;
 
-    fn usual(min: u32, max: u32) -> Vec<Requirement> {
+    fn usual(min: u32, max: u32) -> Vec<PasswordRequirement> {
         vec![
-            Requirement::MinLength(min),
-            Requirement::MaxLength(max),
-            Requirement::Kinds(4),
-            Requirement::NoNames,
+            PasswordRequirement::MinLength(min),
+            PasswordRequirement::MaxLength(max),
+            PasswordRequirement::Kinds(4),
+            PasswordRequirement::NoNames,
         ]
     }
 
-    fn made(bytes: &[u8; RANDOM], account: &str, requirements: &[Requirement]) -> Option<String> {
-        let owner = Owner { account: account.into(), ..Owner::default() };
-        let made = made_of(bytes, requirements, &Facts::of(&owner, &WordLists::new()));
+    fn made(
+        bytes: &[u8; RANDOM_BYTES],
+        account: &str,
+        requirements: &[PasswordRequirement],
+    ) -> Option<String> {
+        let owner = AccountDetails { account: account.into(), ..AccountDetails::default() };
+        let made = made_of(bytes, requirements, &RuleContext::of(&owner, &WordLists::new()));
         made.map(|password| password.expose().to_owned())
     }
 
-    fn bytes() -> impl Strategy<Value = [u8; RANDOM]> {
-        proptest::collection::vec(any::<u8>(), RANDOM).prop_map(|bytes| bytes.try_into().unwrap())
+    fn bytes() -> impl Strategy<Value = [u8; RANDOM_BYTES]> {
+        proptest::collection::vec(any::<u8>(), RANDOM_BYTES).prop_map(|bytes| bytes.try_into().unwrap())
     }
 
     #[test]
     fn a_name_in_it_and_rules_that_no_such_password_meets_give_none() {
-        assert_eq!(made(&[0; RANDOM], "alice", &usual(8, 64)).as_deref(), Some("Aa2A-Aa2A-Aa2A-Aa2A"));
-        assert_eq!(made(&[0; RANDOM], "aa2a", &usual(8, 64)), None);
-        assert_eq!(made(&[0; RANDOM], "alice", &usual(1, 3)), None);
+        assert_eq!(made(&[0; RANDOM_BYTES], "alice", &usual(8, 64)).as_deref(), Some("Aa2A-Aa2A-Aa2A-Aa2A"));
+        assert_eq!(made(&[0; RANDOM_BYTES], "aa2a", &usual(8, 64)), None);
+        assert_eq!(made(&[0; RANDOM_BYTES], "alice", &usual(1, 3)), None);
     }
 
     #[test]
     fn the_separator_follows_the_characters_that_the_rules_require_or_refuse() {
-        let with =
-            |requirement| made(&[0; RANDOM], "alice", &[Requirement::MaxLength(9), requirement]).unwrap();
+        let with = |requirement| {
+            made(&[0; RANDOM_BYTES], "alice", &[PasswordRequirement::MaxLength(9), requirement]).unwrap()
+        };
         assert_eq!(
-            with(Requirement::AtLeast { kind: CharacterKind::Listed("!?".into()), least: 1 }),
+            with(PasswordRequirement::MinOfKind { kind: CharacterKind::Listed("!?".into()), least: 1 }),
             "Aa2A!Aa2A"
         );
         assert_eq!(
-            with(Requirement::AtMost { kind: CharacterKind::Listed("-".into()), most: 0 }),
+            with(PasswordRequirement::MaxOfKind { kind: CharacterKind::Listed("-".into()), most: 0 }),
             "Aa2A.Aa2A"
         );
-        assert_eq!(with(Requirement::AtMost { kind: CharacterKind::Other, most: 0 }), "Aa2AxAa2A");
+        assert_eq!(with(PasswordRequirement::MaxOfKind { kind: CharacterKind::Other, most: 0 }), "Aa2AxAa2A");
     }
 
     proptest! {

@@ -28,7 +28,7 @@ pub struct HelpdeskPolicy {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub workflows: Vec<HelpdeskWorkflow>,
     /// Whether a password that an operator sets must be changed at next logon.
-    pub must_change: MustChange,
+    pub must_change: MustChangeMode,
     /// How a caller is verified before anything is done; without it operators judge for themselves.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub verification: Option<CallerVerification>,
@@ -91,7 +91,7 @@ impl HelpdeskTask {
 
     /// The tasks that a policy allows by default: those that operators had before policies could choose. None
     /// of them gives access to an account or takes it away. The others need an administrator's decision.
-    const USUAL: [Self; 3] = [Self::UnlockProfile, Self::AssignPasscode, Self::EnforceUpdate];
+    const DEFAULTS: [Self; 3] = [Self::UnlockProfile, Self::AssignPasscode, Self::EnforceUpdate];
 }
 
 /// The name that administrators see.
@@ -114,7 +114,7 @@ impl fmt::Display for HelpdeskTask {
 /// Whether a password that an operator sets must be changed at next logon.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum MustChange {
+pub enum MustChangeMode {
     #[default]
     Always,
     OperatorChooses,
@@ -181,7 +181,7 @@ impl CallerQuestions {
 
 impl CallerCheck {
     /// The most characters of one answer that a caller has to name.
-    pub const MOST_CHARACTERS: u32 = 8;
+    pub const MAX_CHARACTERS: u32 = 8;
 
     #[must_use]
     pub fn is_usual(&self) -> bool {
@@ -197,11 +197,11 @@ impl CallerCheck {
 
 impl CallerVerification {
     /// The minimum of `valid_for`.
-    pub const SHORTEST: Span = Span::minutes(1);
+    pub const MIN_VALIDITY: Span = Span::minutes(1);
     /// The maximum of `valid_for`: the length of an operator's session.
-    pub const LONGEST: Span = Span::hours(1);
+    pub const MAX_VALIDITY: Span = Span::hours(1);
     /// The default in the form.
-    pub const PROPOSED: Self = Self::typing(1, Span::minutes(15));
+    pub const FORM_DEFAULT: Self = Self::typing(1, Span::minutes(15));
 
     /// This number of mandatory questions, whose answers the operator types.
     #[must_use]
@@ -215,9 +215,9 @@ impl Default for HelpdeskPolicy {
         Self {
             groups: Vec::new(),
             denied: Vec::new(),
-            tasks: HelpdeskTask::USUAL.into(),
+            tasks: HelpdeskTask::DEFAULTS.into(),
             workflows: Vec::new(),
-            must_change: MustChange::default(),
+            must_change: MustChangeMode::default(),
             verification: None,
             caller_factors: Vec::new(),
             another_way: false,

@@ -2,9 +2,9 @@
 
 use super::ManagementPolicy;
 use super::workflow::{
-    Activity, AskedQuestions, AuthenticationMethod, AuthenticationMethods, CodeAddress, Factor,
-    MailCodeAuthentication, PolicyMethodsAuthentication, Privileged, QuestionAuthentication,
-    RegisterPolicyMethods, Requirement, Workflow, WorkflowKind,
+    Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, EmailCodeAuthentication, Factor,
+    PolicyMethodsAuthentication, PrivilegedRequirement, ProofRequirement, QuestionAuthentication,
+    QuestionSelection, RegisterPolicyMethods, Workflow, WorkflowKind,
 };
 use crate::types::utc::Date;
 use serde::{Deserialize, Serialize};
@@ -16,10 +16,10 @@ use std::str::FromStr;
 pub struct MethodList {
     /// In display order; the first is preselected.
     pub offered: Vec<ListedMethod>,
-    #[serde(default, skip_serializing_if = "Requirement::is_usual")]
-    pub needs: Requirement,
+    #[serde(default, skip_serializing_if = "ProofRequirement::is_usual")]
+    pub needs: ProofRequirement,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub privileged: Option<Privileged>,
+    pub privileged: Option<PrivilegedRequirement>,
     /// The last day on which a user without a factor may use security questions, although they are not offered.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub questions_until: Option<Date>,
@@ -37,15 +37,15 @@ pub enum ListedMethod {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use passkey, app, recovery-code, radius, provider:NAME, identity:NAME, email-code or questions")]
-pub struct NotAMethod;
+pub struct ParseMethodError;
 
 impl FromStr for ListedMethod {
-    type Err = NotAMethod;
+    type Err = ParseMethodError;
 
-    fn from_str(text: &str) -> Result<Self, NotAMethod> {
+    fn from_str(text: &str) -> Result<Self, ParseMethodError> {
         let basic = [Self::Questions, Self::EmailCode];
         let basic = basic.into_iter().find(|method| method.to_string().eq_ignore_ascii_case(text.trim()));
-        basic.or_else(|| text.parse().ok().map(Self::Factor)).ok_or(NotAMethod)
+        basic.or_else(|| text.parse().ok().map(Self::Factor)).ok_or(ParseMethodError)
     }
 }
 
@@ -60,9 +60,9 @@ impl fmt::Display for ListedMethod {
 }
 
 impl TryFrom<String> for ListedMethod {
-    type Error = NotAMethod;
+    type Error = ParseMethodError;
 
-    fn try_from(text: String) -> Result<Self, NotAMethod> {
+    fn try_from(text: String) -> Result<Self, ParseMethodError> {
         text.parse()
     }
 }
@@ -78,11 +78,11 @@ impl ListedMethod {
     pub fn with_settings(&self) -> AuthenticationMethod {
         match self {
             Self::Questions => {
-                AuthenticationMethod::Questions(QuestionAuthentication::asking(AskedQuestions::All))
+                AuthenticationMethod::Questions(QuestionAuthentication::asking(QuestionSelection::All))
             }
-            Self::EmailCode => AuthenticationMethod::MailCode(MailCodeAuthentication {
+            Self::EmailCode => AuthenticationMethod::MailCode(EmailCodeAuthentication {
                 to: CodeAddress::PrivateOrDirectory,
-                ..MailCodeAuthentication::default()
+                ..EmailCodeAuthentication::default()
             }),
             Self::Factor(factor) => AuthenticationMethod::Factor(factor.clone()),
         }

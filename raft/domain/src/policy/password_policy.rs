@@ -4,9 +4,9 @@ use super::ManagementPolicy;
 use crate::directory::{DistinguishedName, DomainPasswordRules};
 use crate::types::ids::{ConnectionId, PolicyId};
 use crate::types::translations::Translations;
-use passquorum_rules::requirement::Requirement;
+use passquorum_rules::requirement::PasswordRequirement;
 use passquorum_rules::rule::{AgeRule, ComplexityRule, Rule};
-use passquorum_rules::scope::Scope;
+use passquorum_rules::scope::PolicyScope;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -55,8 +55,8 @@ pub struct PasswordScope {
 
 impl PasswordScope {
     #[must_use]
-    pub fn names(&self) -> Scope<&DistinguishedName> {
-        Scope::Both { ous: self.ous.iter().collect(), groups: self.groups.iter().collect() }
+    pub fn names(&self) -> PolicyScope<&DistinguishedName> {
+        PolicyScope::Both { ous: self.ous.iter().collect(), groups: self.groups.iter().collect() }
     }
 }
 
@@ -143,25 +143,26 @@ impl PasswordPolicy {
 
     /// Its requirements and those of the domain, in the order in which a page shows them.
     #[must_use]
-    pub fn with_domain(&self, domain: Option<&DomainPasswordRules>) -> Vec<InForce<'_>> {
+    pub fn with_domain(&self, domain: Option<&DomainPasswordRules>) -> Vec<EffectiveRequirement<'_>> {
         let own = self
             .rules
             .iter()
             .flat_map(|rule| rule.rule.requirements().into_iter().map(move |one| (one, Some(rule))));
         let length =
-            domain.map(|domain| domain.min_length).filter(|min| *min > 0).map(Requirement::MinLength);
-        let complexity =
-            domain.filter(|domain| domain.complexity).map(|_| Rule::Complexity(ComplexityRule::OF_DOMAIN));
+            domain.map(|domain| domain.min_length).filter(|min| *min > 0).map(PasswordRequirement::MinLength);
+        let complexity = domain
+            .filter(|domain| domain.complexity)
+            .map(|_| Rule::Complexity(ComplexityRule::DOMAIN_DEFAULT));
         let rules = complexity.iter().chain(domain.into_iter().flat_map(|domain| &domain.further));
         let of_domain = length.into_iter().chain(rules.flat_map(Rule::requirements)).map(|one| (one, None));
         let mut all: Vec<_> = own.chain(of_domain).collect();
         all.sort_by_key(|(requirement, _)| place(requirement));
-        let in_force = |(at, (requirement, rule)): (usize, &(Requirement, _))| {
-            let is_stricter = |(other_at, (other, _)): (usize, &(Requirement, _))| {
+        let in_force = |(at, (requirement, rule)): (usize, &(PasswordRequirement, _))| {
+            let is_stricter = |(other_at, (other, _)): (usize, &(PasswordRequirement, _))| {
                 is_stricter(other, requirement) || other == requirement && other_at < at
             };
             let decides = !all.iter().enumerate().any(is_stricter);
-            InForce { requirement: requirement.clone(), rule: *rule, decides }
+            EffectiveRequirement { requirement: requirement.clone(), rule: *rule, decides }
         };
         all.iter().enumerate().map(in_force).collect()
     }
@@ -169,29 +170,29 @@ impl PasswordPolicy {
 
 /// A requirement that holds for a user.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct InForce<'p> {
-    pub requirement: Requirement,
+pub struct EffectiveRequirement<'p> {
+    pub requirement: PasswordRequirement,
     /// The rule that it comes from; `None` if it comes from the domain.
     pub rule: Option<&'p PolicyRule>,
     /// False if another requirement is stricter, or says the same.
     pub decides: bool,
 }
 
-fn place(requirement: &Requirement) -> u8 {
+fn place(requirement: &PasswordRequirement) -> u8 {
     match requirement {
-        Requirement::MinLength(_) => 0,
-        Requirement::MaxLength(_) => 1,
-        Requirement::Kinds(_) => 2,
-        Requirement::NoNames => 3,
+        PasswordRequirement::MinLength(_) => 0,
+        PasswordRequirement::MaxLength(_) => 1,
+        PasswordRequirement::Kinds(_) => 2,
+        PasswordRequirement::NoNames => 3,
         _ => 4,
     }
 }
 
-fn is_stricter(one: &Requirement, other: &Requirement) -> bool {
+fn is_stricter(one: &PasswordRequirement, other: &PasswordRequirement) -> bool {
     match (one, other) {
-        (Requirement::MinLength(one), Requirement::MinLength(other)) => one > other,
-        (Requirement::MaxLength(one), Requirement::MaxLength(other)) => one < other,
-        (Requirement::Kinds(one), Requirement::Kinds(other)) => one > other,
+        (PasswordRequirement::MinLength(one), PasswordRequirement::MinLength(other)) => one > other,
+        (PasswordRequirement::MaxLength(one), PasswordRequirement::MaxLength(other)) => one < other,
+        (PasswordRequirement::Kinds(one), PasswordRequirement::Kinds(other)) => one > other,
         _ => false,
     }
 }
@@ -228,13 +229,13 @@ mod tests {
         let all = policy.with_domain(Some(&domain)).into_iter();
         let seen: Vec<_> = all.map(|one| (one.requirement, one.rule.is_some(), one.decides)).collect();
         let expected = [
-            (Requirement::MinLength(12), true, true),
-            (Requirement::MinLength(8), false, false),
-            (Requirement::MaxLength(64), true, true),
-            (Requirement::Kinds(2), true, false),
-            (Requirement::Kinds(3), false, true),
-            (Requirement::NoNames, true, true),
-            (Requirement::NoNames, false, false),
+            (PasswordRequirement::MinLength(12), true, true),
+            (PasswordRequirement::MinLength(8), false, false),
+            (PasswordRequirement::MaxLength(64), true, true),
+            (PasswordRequirement::Kinds(2), true, false),
+            (PasswordRequirement::Kinds(3), false, true),
+            (PasswordRequirement::NoNames, true, true),
+            (PasswordRequirement::NoNames, false, false),
         ];
         assert_eq!(seen, expected);
     }

@@ -2,8 +2,8 @@
 //! know. They stand for a password policy ([`super::ManagementPolicy::password_policy`]).
 
 use crate::directory::DomainPasswordRules;
-use passquorum_rules::facts::Attribute;
-use passquorum_rules::rule::{self, LONGEST, Rule};
+use passquorum_rules::context::AttributeName;
+use passquorum_rules::rule::{self, MAX_PASSWORD_LEN, Rule};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 
@@ -19,8 +19,8 @@ pub enum PasswordRule {
     Repetition(RepetitionRule),
     Sequence(SequenceRule),
     Symmetry(SymmetryRule),
-    Dictionary(DictionaryRule),
-    Properties(PropertiesRule),
+    Dictionary(LegacyDictionaryRule),
+    Properties(LegacyPropertiesRule),
     Breached(BreachedRule),
     Common(CommonRule),
 }
@@ -28,14 +28,14 @@ pub enum PasswordRule {
 /// Words that are refused, ignoring case.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct DictionaryRule {
+pub struct LegacyDictionaryRule {
     /// Each of 3 to 50 characters.
     pub words: BTreeSet<String>,
     /// Refuse a password that contains one anywhere, and not only one that equals one.
     pub anywhere: bool,
 }
 
-impl DictionaryRule {
+impl LegacyDictionaryRule {
     /// The most words in one rule. Longer lists are word lists.
     pub const MAX_WORDS: usize = 5000;
 }
@@ -43,7 +43,7 @@ impl DictionaryRule {
 /// Account details that the user's password must not contain.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct PropertiesRule {
+pub struct LegacyPropertiesRule {
     pub properties: BTreeSet<UserProperty>,
     /// Parts with fewer characters than this are ignored.
     pub shortest: u32,
@@ -64,7 +64,7 @@ pub enum UserProperty {
 }
 
 impl UserProperty {
-    /// In the order of [`Attribute::names`].
+    /// In the order of [`AttributeName::names`].
     pub const ALL: [Self; 4] = [Self::AccountName, Self::DisplayName, Self::PrincipalName, Self::Mail];
 }
 
@@ -78,15 +78,15 @@ impl From<&PasswordRule> for Rule {
             PasswordRule::Symmetry(rule) => Self::Symmetry(*rule),
             PasswordRule::Breached(rule) => Self::Breached(*rule),
             PasswordRule::Common(rule) => Self::Common(*rule),
-            PasswordRule::Dictionary(DictionaryRule { words, anywhere }) => {
+            PasswordRule::Dictionary(LegacyDictionaryRule { words, anywhere }) => {
                 Self::Dictionary(rule::DictionaryRule {
                     words: words.iter().map(String::as_str).collect(),
                     anywhere: *anywhere,
                     ..rule::DictionaryRule::default()
                 })
             }
-            PasswordRule::Properties(PropertiesRule { properties, shortest }) => {
-                let named = UserProperty::ALL.iter().zip(Attribute::names());
+            PasswordRule::Properties(LegacyPropertiesRule { properties, shortest }) => {
+                let named = UserProperty::ALL.iter().zip(AttributeName::names());
                 let chosen = named.filter(|(property, _)| properties.contains(property));
                 Self::Properties(rule::PropertiesRule {
                     attributes: chosen.map(|(_, attribute)| attribute).collect(),
@@ -103,8 +103,9 @@ impl From<&PasswordRule> for Rule {
 /// and complexity of the policy and the domain first, and gets no words.
 #[must_use]
 pub fn for_first_release(own: &[PasswordRule], domain: Option<&DomainPasswordRules>) -> Vec<PasswordRule> {
-    let mut length = LengthRule { min: domain.map_or(1, |domain| domain.min_length.max(1)), max: LONGEST };
-    let mut complexity = domain.filter(|domain| domain.complexity).map(|_| ComplexityRule::OF_DOMAIN);
+    let mut length =
+        LengthRule { min: domain.map_or(1, |domain| domain.min_length.max(1)), max: MAX_PASSWORD_LEN };
+    let mut complexity = domain.filter(|domain| domain.complexity).map(|_| ComplexityRule::DOMAIN_DEFAULT);
     let mut others = Vec::new();
     for rule in own {
         match rule {
@@ -117,7 +118,7 @@ pub fn for_first_release(own: &[PasswordRule], domain: Option<&DomainPasswordRul
                 merged.forbid_names |= rule.forbid_names;
             }
             PasswordRule::Dictionary(rule) => {
-                let without_words = DictionaryRule { words: BTreeSet::new(), anywhere: rule.anywhere };
+                let without_words = LegacyDictionaryRule { words: BTreeSet::new(), anywhere: rule.anywhere };
                 others.push(PasswordRule::Dictionary(without_words));
             }
             other => others.push(other.clone()),

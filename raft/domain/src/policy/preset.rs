@@ -4,13 +4,13 @@ use super::ManagementPolicy;
 use super::helpdesk::{CallerVerification, HelpdeskTask};
 use super::methods::{ListedMethod, MethodList};
 use super::password_rules::{CommonRule, LengthRule, PasswordRule};
-use super::workflow::{Factor, Privileged, Requirement};
+use super::workflow::{Factor, PrivilegedRequirement, ProofRequirement};
 use crate::authentication::method_attempt::GuessRules;
 use std::fmt;
 use std::str::FromStr;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Preset {
+pub enum PolicyPreset {
     Standard,
     Strict,
     Classic,
@@ -18,9 +18,9 @@ pub enum Preset {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use standard, strict or classic")]
-pub struct NotAPreset;
+pub struct ParsePresetError;
 
-impl Preset {
+impl PolicyPreset {
     pub const ALL: [Self; 3] = [Self::Standard, Self::Strict, Self::Classic];
 
     /// Its name and what it means, for administrators.
@@ -36,8 +36,8 @@ impl Preset {
     /// Applies it to a policy that has default settings. Passkeys are left out unless the realm `has_passkeys`.
     pub fn apply(self, policy: &mut ManagementPolicy, has_passkeys: bool) {
         let (needs, min) = match self {
-            Self::Standard => (Requirement::default(), 12),
-            Self::Strict => (Requirement::PASSKEY_OR_TWO, 15),
+            Self::Standard => (ProofRequirement::default(), 12),
+            Self::Strict => (ProofRequirement::PASSKEY_OR_TWO, 15),
             Self::Classic => {
                 return policy.set_methods(MethodList {
                     offered: vec![ListedMethod::Questions],
@@ -50,7 +50,10 @@ impl Preset {
         policy.set_methods(MethodList {
             offered: factors.map(ListedMethod::Factor).collect(),
             needs,
-            privileged: Some(Privileged { groups: Vec::new(), needs: Requirement::PASSKEY_OR_TWO }),
+            privileged: Some(PrivilegedRequirement {
+                groups: Vec::new(),
+                needs: ProofRequirement::PASSKEY_OR_TWO,
+            }),
             questions_until: None,
         });
         policy.password_rules =
@@ -67,13 +70,13 @@ impl Preset {
             HelpdeskTask::AssignPasscode,
         ]
         .into();
-        helpdesk.verification = Some(CallerVerification { questions: 0, ..CallerVerification::PROPOSED });
+        helpdesk.verification = Some(CallerVerification { questions: 0, ..CallerVerification::FORM_DEFAULT });
         helpdesk.another_way = true;
         helpdesk.passcode_hours = Some(1);
     }
 }
 
-impl fmt::Display for Preset {
+impl fmt::Display for PolicyPreset {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Standard => "standard",
@@ -83,13 +86,13 @@ impl fmt::Display for Preset {
     }
 }
 
-impl FromStr for Preset {
-    type Err = NotAPreset;
+impl FromStr for PolicyPreset {
+    type Err = ParsePresetError;
 
-    fn from_str(text: &str) -> Result<Self, NotAPreset> {
+    fn from_str(text: &str) -> Result<Self, ParsePresetError> {
         Self::ALL
             .into_iter()
             .find(|preset| preset.to_string().eq_ignore_ascii_case(text.trim()))
-            .ok_or(NotAPreset)
+            .ok_or(ParsePresetError)
     }
 }

@@ -20,14 +20,14 @@ use std::str::FromStr;
 /// It is not secret: every user who registers sees the requirements.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
-pub struct RequirementsDigest([u8; Self::BYTES]);
+pub struct RequirementsDigest([u8; Self::LEN]);
 
 impl RequirementsDigest {
-    const BYTES: usize = 8;
+    const LEN: usize = 8;
     /// For a profile that does not satisfy its policy, or may not. No policy has this digest.
-    pub const NONE: Self = Self([0; Self::BYTES]);
+    pub const NONE: Self = Self([0; Self::LEN]);
     /// For a profile that the helpdesk wants replaced. No policy has this digest either.
-    pub const OUTDATED: Self = Self([0xff; Self::BYTES]);
+    pub const OUTDATED: Self = Self([0xff; Self::LEN]);
 
     /// Hashes the ids of the mandatory questions, the numbers of optional and user-defined ones, and the minimum
     /// lengths. The questions' order and texts are ignored. If answers are kept for the helpdesk, it also hashes the
@@ -77,7 +77,7 @@ impl RequirementsDigest {
     }
 
     fn finish(hasher: Sha256) -> Self {
-        let mut digest = [0; Self::BYTES];
+        let mut digest = [0; Self::LEN];
         digest.iter_mut().zip(hasher.finalize()).for_each(|(to, from)| *to = from);
         Self(digest)
     }
@@ -91,14 +91,14 @@ impl fmt::Display for RequirementsDigest {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("a requirements digest is 16 lowercase hex digits")]
-pub struct NoDigest;
+pub struct ParseDigestError;
 
 impl FromStr for RequirementsDigest {
-    type Err = NoDigest;
+    type Err = ParseDigestError;
 
-    fn from_str(text: &str) -> Result<Self, NoDigest> {
-        let bytes = HEXLOWER.decode(text.as_bytes()).map_err(|_| NoDigest)?;
-        bytes.try_into().map(Self).map_err(|_| NoDigest)
+    fn from_str(text: &str) -> Result<Self, ParseDigestError> {
+        let bytes = HEXLOWER.decode(text.as_bytes()).map_err(|_| ParseDigestError)?;
+        bytes.try_into().map(Self).map_err(|_| ParseDigestError)
     }
 }
 
@@ -109,9 +109,9 @@ impl From<RequirementsDigest> for String {
 }
 
 impl TryFrom<String> for RequirementsDigest {
-    type Error = NoDigest;
+    type Error = ParseDigestError;
 
-    fn try_from(text: String) -> Result<Self, NoDigest> {
+    fn try_from(text: String) -> Result<Self, ParseDigestError> {
         text.parse()
     }
 }
@@ -141,7 +141,7 @@ pub struct AttributeVersion {
 
 /// What the directory holds of one user's profile.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct HeldProfile {
+pub struct DirectoryProfile {
     /// The value, if there is one.
     pub value: Option<ProfileValue>,
     /// The attribute that the value was read from.
@@ -150,7 +150,7 @@ pub struct HeldProfile {
     pub next: AttributeVersion,
 }
 
-impl HeldProfile {
+impl DirectoryProfile {
     /// A profile that is read from and written to the same attribute.
     #[must_use]
     pub fn in_one(value: Option<ProfileValue>, place: AttributeVersion) -> Self {
@@ -159,9 +159,9 @@ impl HeldProfile {
 
     /// The stamp for the next value to be written.
     #[must_use]
-    pub fn stamp(&self) -> Stamp {
+    pub fn stamp(&self) -> ProfileStamp {
         let replaces = self.value.is_some() && self.at == self.next;
-        Stamp {
+        ProfileStamp {
             attribute: self.next.attribute.to_lowercase(),
             before: self.next.version,
             steps: if replaces { 2 } else { 1 },
@@ -171,7 +171,7 @@ impl HeldProfile {
 
 /// The place of a value, and the version that it replaced. Both go into the seal.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Stamp {
+pub struct ProfileStamp {
     /// The attribute's name, in lower case.
     attribute: String,
     /// The version before; `None` if the directory did not report it.
@@ -180,7 +180,7 @@ pub struct Stamp {
     steps: u32,
 }
 
-impl Stamp {
+impl ProfileStamp {
     /// Whether the attribute still has the value that was written under this stamp, as far as that can be
     /// known.
     #[must_use]
@@ -208,13 +208,13 @@ impl QaPolicy {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::policy::qa::Question;
+    use crate::policy::qa::SecurityQuestion;
     use crate::types::ids::QuestionId;
     use proptest::prelude::*;
     use uuid::Uuid;
 
     fn policy() -> QaPolicy {
-        let question = |n, kind| Question::new(QuestionId(Uuid::from_u128(n)), kind, format!("{n}?"));
+        let question = |n, kind| SecurityQuestion::new(QuestionId(Uuid::from_u128(n)), kind, format!("{n}?"));
         QaPolicy {
             questions: vec![
                 question(1, QuestionKind::Mandatory),
@@ -264,14 +264,14 @@ mod tests {
         for text in
             ["", "00", "000000000000000G", "00000000000000AB", "+000000000000000", "00000000000000000"]
         {
-            assert_eq!(text.parse::<RequirementsDigest>(), Err(NoDigest), "{text}");
+            assert_eq!(text.parse::<RequirementsDigest>(), Err(ParseDigestError), "{text}");
         }
     }
 
     #[test]
     fn where_no_version_is_told_nothing_is_refused() {
         let place = |version| AttributeVersion { attribute: "comment".to_owned(), version };
-        let stamp = |version| HeldProfile::in_one(None, place(version)).stamp();
+        let stamp = |version| DirectoryProfile::in_one(None, place(version)).stamp();
         assert!(stamp(None).fits(&place(Some(7))) && stamp(Some(1)).fits(&place(None)));
         assert!(!stamp(None).has_version());
         assert!(!stamp(Some(1)).fits(&AttributeVersion { attribute: "info".to_owned(), version: Some(2) }));
@@ -286,12 +286,12 @@ mod tests {
             writes in proptest::collection::vec(any::<bool>(), 2..8),
             back in any::<prop::sample::Index>(),
         ) {
-            let mut held = HeldProfile::in_one(None, AttributeVersion { attribute: "Comment".to_owned(), version: Some(0) });
+            let mut held = DirectoryProfile::in_one(None, AttributeVersion { attribute: "Comment".to_owned(), version: Some(0) });
             let mut stamps = Vec::new();
-            let write = |held: &mut HeldProfile, value: Option<ProfileValue>| {
+            let write = |held: &mut DirectoryProfile, value: Option<ProfileValue>| {
                 let by = if held.value.is_some() && value.is_some() { replacing } else { 1 };
                 let version = held.at.version.map(|version| version + by);
-                *held = HeldProfile::in_one(value, AttributeVersion { attribute: "comment".to_owned(), version });
+                *held = DirectoryProfile::in_one(value, AttributeVersion { attribute: "comment".to_owned(), version });
             };
             for clears in writes {
                 let stamp = held.stamp();

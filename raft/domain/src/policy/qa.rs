@@ -4,15 +4,15 @@
 //! the realm key, bound to the user's `objectGUID`, before it goes to the directory. Where the policy lets the
 //! helpdesk see an answer, the profile has its text too, sealed again under a key for that purpose.
 
+mod defaults;
 mod hash;
-mod own;
-mod proposed;
+mod user_defined;
 
 pub use hash::{AnswerHash, HashCost, HashError};
 
-use crate::authentication::secret::Answer;
-use crate::mail::MailAddress;
-use crate::policy::workflow::QuestionSort;
+use crate::authentication::secret::SecurityAnswer;
+use crate::email::EmailAddress;
+use crate::policy::workflow::QuestionCategory;
 use crate::types::document;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::QuestionId;
@@ -36,7 +36,7 @@ pub enum QuestionKind {
 /// A question of the list.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Question {
+pub struct SecurityQuestion {
     pub id: QuestionId,
     pub kind: QuestionKind,
     /// Its text; 1 to 300 characters.
@@ -47,7 +47,7 @@ pub struct Question {
     pub texts: Translations,
 }
 
-impl Question {
+impl SecurityQuestion {
     /// A question without translations.
     pub fn new(id: QuestionId, kind: QuestionKind, text: impl Into<String>) -> Self {
         Self { id, kind, text: text.into(), texts: Translations::default() }
@@ -73,7 +73,7 @@ impl Question {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QaPolicy {
-    pub questions: Vec<Question>,
+    pub questions: Vec<SecurityQuestion>,
     /// How many optional questions a user picks.
     pub optional_to_register: u32,
     /// How many questions a user writes.
@@ -94,25 +94,25 @@ pub struct QaPolicy {
 
 impl QaPolicy {
     /// The questions that everyone answers.
-    pub fn for_everyone(&self) -> impl Iterator<Item = &Question> {
+    pub fn for_everyone(&self) -> impl Iterator<Item = &SecurityQuestion> {
         self.questions.iter().filter(|question| question.kind != QuestionKind::Optional)
     }
 
     /// The questions of one kind.
-    pub fn of_kind(&self, kind: QuestionKind) -> impl Iterator<Item = &Question> {
+    pub fn of_kind(&self, kind: QuestionKind) -> impl Iterator<Item = &SecurityQuestion> {
         self.questions.iter().filter(move |question| question.kind == kind)
     }
 
     /// The question of the list with this id.
     #[must_use]
-    pub fn listed(&self, id: QuestionId) -> Option<&Question> {
+    pub fn listed(&self, id: QuestionId) -> Option<&SecurityQuestion> {
         self.questions.iter().find(|question| question.id == id)
     }
 
     /// The text to show for a profile's question. It is the list's current text, so it does not reveal when, or
     /// whether, the user answered. A question that was removed from the list uses the text stored in the profile.
     #[must_use]
-    pub fn text_of<'a>(&'a self, question: &'a AskedQuestion, language: Option<&Language>) -> &'a str {
+    pub fn text_of<'a>(&'a self, question: &'a ProfileQuestion, language: Option<&Language>) -> &'a str {
         match question.origin {
             QuestionOrigin::Listed(id) => {
                 self.listed(id).map_or(&question.text, |listed| listed.said_in(language))
@@ -123,22 +123,22 @@ impl QaPolicy {
 
     /// How many questions of a kind a complete profile has.
     #[must_use]
-    pub fn registered(&self, sort: QuestionSort) -> usize {
+    pub fn registered(&self, sort: QuestionCategory) -> usize {
         match sort {
-            QuestionSort::Mandatory => self.of_kind(QuestionKind::Mandatory).count(),
-            QuestionSort::Optional => self.optional_to_register as usize,
-            QuestionSort::Own => self.user_defined_to_register as usize,
+            QuestionCategory::Mandatory => self.of_kind(QuestionKind::Mandatory).count(),
+            QuestionCategory::Optional => self.optional_to_register as usize,
+            QuestionCategory::Own => self.user_defined_to_register as usize,
         }
     }
 
     /// The kind of a profile's question; `None` if it is for the helpdesk, or was removed from the list.
     #[must_use]
-    pub fn sort_of(&self, origin: &QuestionOrigin) -> Option<QuestionSort> {
+    pub fn sort_of(&self, origin: &QuestionOrigin) -> Option<QuestionCategory> {
         match origin {
-            QuestionOrigin::UserDefined => Some(QuestionSort::Own),
+            QuestionOrigin::UserDefined => Some(QuestionCategory::Own),
             QuestionOrigin::Listed(id) => match self.listed(*id)?.kind {
-                QuestionKind::Mandatory => Some(QuestionSort::Mandatory),
-                QuestionKind::Optional => Some(QuestionSort::Optional),
+                QuestionKind::Mandatory => Some(QuestionCategory::Mandatory),
+                QuestionKind::Optional => Some(QuestionCategory::Optional),
                 QuestionKind::Helpdesk => None,
             },
         }
@@ -150,8 +150,8 @@ impl QaPolicy {
     #[must_use]
     pub fn is_for_visitors(&self, entry: &ProfileEntry) -> bool {
         match self.sort_of(&entry.question.origin) {
-            Some(QuestionSort::Mandatory) => self.keep_mandatory_answers || entry.kept.is_none(),
-            Some(QuestionSort::Optional | QuestionSort::Own) => entry.kept.is_none(),
+            Some(QuestionCategory::Mandatory) => self.keep_mandatory_answers || entry.kept.is_none(),
+            Some(QuestionCategory::Optional | QuestionCategory::Own) => entry.kept.is_none(),
             None => entry.kept.is_none() && !self.is_for_helpdesk(&entry.question.origin),
         }
     }
@@ -195,19 +195,19 @@ impl QaPolicy {
 /// A question and answer as the user gives them at registration.
 #[derive(Debug, Clone)]
 pub struct NewAnswer {
-    pub question: AskedQuestion,
-    pub answer: Answer,
+    pub question: ProfileQuestion,
+    pub answer: SecurityAnswer,
 }
 
 /// A question in a profile. The text is kept, so that a question removed from the list can still be asked.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct AskedQuestion {
+pub struct ProfileQuestion {
     pub origin: QuestionOrigin,
     /// Its text when it was answered.
     pub text: String,
 }
 
-impl AskedQuestion {
+impl ProfileQuestion {
     /// Compares listed questions by id, and user-defined ones by text.
     fn is_same(&self, other: &Self) -> bool {
         self.origin == other.origin
@@ -226,7 +226,7 @@ pub enum QuestionOrigin {
 
 /// A problem with the answers of a registration; `index` counts from 0 in the order given.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum ProfileProblem {
+pub enum QaProfileError {
     /// A mandatory question is not answered.
     #[error("The question \u{201c}{text}\u{201d} must be answered.")]
     MissingMandatory { text: String },
@@ -259,20 +259,20 @@ pub enum ProfileProblem {
 impl QaPolicy {
     /// All problems of a registration.
     #[must_use]
-    pub fn problems(&self, answers: &[NewAnswer]) -> Vec<ProfileProblem> {
+    pub fn problems(&self, answers: &[NewAnswer]) -> Vec<QaProfileError> {
         let mut problems = Vec::new();
         let answered =
             |id: QuestionId| answers.iter().any(|given| given.question.origin == QuestionOrigin::Listed(id));
         for question in self.for_everyone().filter(|question| !answered(question.id)) {
-            problems.push(ProfileProblem::MissingMandatory { text: question.text.clone() });
+            problems.push(QaProfileError::MissingMandatory { text: question.text.clone() });
         }
         let optional = self.of_kind(QuestionKind::Optional).filter(|question| answered(question.id)).count();
         if optional != self.optional_to_register as usize {
-            problems.push(ProfileProblem::OptionalCount { wanted: self.optional_to_register });
+            problems.push(QaProfileError::OptionalCount { wanted: self.optional_to_register });
         }
         let own = answers.iter().filter(|given| given.question.origin == QuestionOrigin::UserDefined).count();
         if own != self.user_defined_to_register as usize {
-            problems.push(ProfileProblem::UserDefinedCount { wanted: self.user_defined_to_register });
+            problems.push(QaProfileError::UserDefinedCount { wanted: self.user_defined_to_register });
         }
         for (index, given) in answers.iter().enumerate() {
             problems.extend(self.answer_problems(index, given, answers.get(..index).unwrap_or_default()));
@@ -280,36 +280,36 @@ impl QaPolicy {
         problems
     }
 
-    fn answer_problems(&self, index: usize, given: &NewAnswer, earlier: &[NewAnswer]) -> Vec<ProfileProblem> {
+    fn answer_problems(&self, index: usize, given: &NewAnswer, earlier: &[NewAnswer]) -> Vec<QaProfileError> {
         let mut problems = Vec::new();
         let question = &given.question;
         match &question.origin {
             QuestionOrigin::Listed(id) if !self.questions.iter().any(|listed| listed.id == *id) => {
-                problems.push(ProfileProblem::UnknownQuestion { index });
+                problems.push(QaProfileError::UnknownQuestion { index });
             }
             QuestionOrigin::UserDefined => {
                 let length = question.text.trim().chars().count();
                 if length < self.min_question_length as usize || length > 300 {
-                    problems.push(ProfileProblem::QuestionLength { index, min: self.min_question_length });
+                    problems.push(QaProfileError::QuestionLength { index, min: self.min_question_length });
                 }
             }
             QuestionOrigin::Listed(_) => {}
         }
         if earlier.iter().any(|other| other.question.is_same(question)) {
-            problems.push(ProfileProblem::RepeatedQuestion { index });
+            problems.push(QaProfileError::RepeatedQuestion { index });
         }
         let answer = given.answer.normalized();
         if answer.chars().count() < self.min_answer_length as usize {
-            problems.push(ProfileProblem::AnswerTooShort { index, min: self.min_answer_length });
+            problems.push(QaProfileError::AnswerTooShort { index, min: self.min_answer_length });
         }
         if self.reject_same_answer
             && earlier.iter().any(|other| other.answer.normalized().as_str() == answer.as_str())
         {
-            problems.push(ProfileProblem::SameAnswer { index });
+            problems.push(QaProfileError::SameAnswer { index });
         }
         if self.reject_answer_in_question && passquorum_text::folded(&question.text).contains(answer.as_str())
         {
-            problems.push(ProfileProblem::AnswerInQuestion { index });
+            problems.push(QaProfileError::AnswerInQuestion { index });
         }
         problems
     }
@@ -319,7 +319,7 @@ impl QaPolicy {
     #[must_use]
     pub fn is_met_by(&self, profile: &QaProfile) -> bool {
         let optional = self.of_kind(QuestionKind::Optional).filter(|question| profile.asks(question.id));
-        let answers = |question: &Question| {
+        let answers = |question: &SecurityQuestion| {
             let place = profile.place_of(question.id).and_then(|place| profile.entries.get(place));
             place.is_some_and(|entry| entry.kept.is_some() || !self.keeps_answers(question.kind))
         };
@@ -337,13 +337,13 @@ pub struct QaProfile {
     /// The user's private mail address, confirmed by a code. Codes that prove the user's identity can go
     /// there.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub private_address: Option<MailAddress>,
+    pub private_address: Option<EmailAddress>,
 }
 
 /// One question of a profile.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ProfileEntry {
-    pub question: AskedQuestion,
+    pub question: ProfileQuestion,
     pub answer: AnswerHash,
     /// The answer itself, where the helpdesk may be shown it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -367,8 +367,8 @@ impl QaProfile {
 
     /// Whether each of the answers to the entries at `asked` is right. All are checked, whatever the result
     /// of the others, so the time does not reveal which was wrong.
-    pub fn verify(&self, asked: &[usize], answers: &[Answer]) -> Result<Vec<bool>, HashError> {
-        let check = |(index, answer): (&usize, &Answer)| match self.entries.get(*index) {
+    pub fn verify(&self, asked: &[usize], answers: &[SecurityAnswer]) -> Result<Vec<bool>, HashError> {
+        let check = |(index, answer): (&usize, &SecurityAnswer)| match self.entries.get(*index) {
             Some(entry) => entry.answer.verify(answer),
             None => Ok(false),
         };

@@ -1,7 +1,7 @@
 //! Whether a policy is strong enough for the staff whom a delegated policy passes over.
 
 use super::ManagementPolicy;
-use super::workflow::{Activity, AuthenticationMethod, AuthenticationMethods, Strength};
+use super::workflow::{Activity, AuthenticationMethod, AuthenticationMethods, MethodStrength};
 
 impl ManagementPolicy {
     /// Whether each reset takes a factor or a passcode from staff, who get passcodes only from administrators.
@@ -31,8 +31,8 @@ impl ManagementPolicy {
 
 fn choice_requires_factor(choice: &AuthenticationMethods, has_fading_questions: bool) -> bool {
     let offered = choice.offered.iter().map(AuthenticationMethod::strength);
-    let mut basic: Vec<_> = offered.filter(|strength| *strength == Strength::Basic).collect();
-    basic.extend(has_fading_questions.then_some(Strength::Basic));
+    let mut basic: Vec<_> = offered.filter(|strength| *strength == MethodStrength::Basic).collect();
+    basic.extend(has_fading_questions.then_some(MethodStrength::Basic));
     match &choice.privileged {
         Some(privileged) => choice.needs.and(privileged.needs).missing(&basic) > 0,
         None => !has_fading_questions && choice.needs.missing(&basic) > 0,

@@ -27,7 +27,7 @@ pub struct UserScope {
 /// The groups and containers that a user belongs to, of those that were queried. The names are written as in
 /// the query.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Belonging {
+pub struct ScopeMemberships {
     /// The groups that the user is a member of, and the containers that the user is in.
     pub to: Vec<DistinguishedName>,
     /// Objects that were not found: renamed, moved, removed or hidden, so their members are unknown.
@@ -40,7 +40,7 @@ pub struct Belonging {
     pub is_protected: bool,
 }
 
-impl Belonging {
+impl ScopeMemberships {
     /// Adds the result for one name: whether the user belongs to it, or `None` if it was not found.
     pub fn add(&mut self, name: &DistinguishedName, belongs: Option<bool>) {
         match belongs {
@@ -67,13 +67,13 @@ impl UserScope {
 
     /// Whether the user is in scope.
     #[must_use]
-    pub fn includes(&self, user: &Belonging) -> bool {
+    pub fn includes(&self, user: &ScopeMemberships) -> bool {
         matches!(self.decide(user), ScopeDecision::Allowed(_))
     }
 
     /// The decision and its reason, given which of this scope's groups and containers the user belongs to.
     #[must_use]
-    pub fn decide(&self, user: &Belonging) -> ScopeDecision {
+    pub fn decide(&self, user: &ScopeMemberships) -> ScopeDecision {
         let first = |groups: &[DistinguishedName], ous: &[DistinguishedName], known: &[DistinguishedName]| {
             let among = |names: &[DistinguishedName]| names.iter().find(|name| known.contains(name)).cloned();
             among(groups).map(ScopePart::Group).or_else(|| among(ous).map(ScopePart::Ou))
@@ -164,7 +164,7 @@ mod tests {
         };
         let decide = |to: &[&DistinguishedName], gone: &[&DistinguishedName]| {
             let [to, gone] = [to, gone].map(|names| names.iter().map(|name| (*name).clone()).collect());
-            scope.decide(&Belonging { to, gone, ..Belonging::default() })
+            scope.decide(&ScopeMemberships { to, gone, ..ScopeMemberships::default() })
         };
         let group = |of: &DistinguishedName| ScopePart::Group(of.clone());
         let ou = |of: &DistinguishedName| ScopePart::Ou(of.clone());

@@ -19,7 +19,7 @@ pub use factor::*;
 pub use hooks::*;
 pub use notification::*;
 
-use crate::mail::Notices;
+use crate::email::NoticeRecipients;
 use crate::types::document;
 use crate::types::ids::WorkflowId;
 use crate::types::translations::Translations;
@@ -70,13 +70,13 @@ pub struct Workflow {
     pub hidden: bool,
     /// Who gets a notice about the result by mail. By default the policy decides.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub notices: Option<Notices>,
+    pub notices: Option<NoticeRecipients>,
     pub activities: Vec<Activity>,
 }
 
 /// Why an activity list was refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum WorkflowProblem {
+pub enum WorkflowConfigError {
     /// No steps.
     #[error("it has no activities")]
     Empty,
@@ -112,13 +112,14 @@ pub enum WorkflowProblem {
     NothingToTurnOff(usize),
     /// A custom step that is not valid.
     #[error("activity {0} cannot be used: {1}")]
-    Custom(usize, CustomProblem),
+    Custom(usize, CustomActivityError),
     /// The additions around a built-in activity have neither script nor command, or the script is too long.
     #[error(
         "what stands around activity {0} needs a command, or a script of at most {most} characters",
-        most = CustomActivity::LONGEST_SCRIPT
+        most = CustomActivity::MAX_SCRIPT_LEN
     )]
-    Around(usize),
+    #[serde(rename = "Around")]
+    InvalidHooks(usize),
     /// The offered methods cannot meet the requirement, or there are too many.
     #[error("activity {0} needs 1 or more methods, and must offer enough for what it needs but at most 16")]
     Unattainable(usize),
@@ -130,10 +131,10 @@ pub enum WorkflowProblem {
 impl Workflow {
     /// All problems of the activity list.
     #[must_use]
-    pub fn problems(&self) -> Vec<WorkflowProblem> {
+    pub fn problems(&self) -> Vec<WorkflowConfigError> {
         let mut problems = Vec::new();
         if self.activities.is_empty() {
-            problems.push(WorkflowProblem::Empty);
+            problems.push(WorkflowConfigError::Empty);
         }
         let mut authenticated = false;
         let mut knows_password = false;
@@ -145,20 +146,20 @@ impl Workflow {
             if matches!(activity, Activity::RestartOnError(_))
                 && !self.activities.iter().skip(position).any(Activity::needs_proof)
             {
-                problems.push(WorkflowProblem::RestartsNothing(position));
+                problems.push(WorkflowConfigError::RestartsNothing(position));
             }
             if activity.needs_proof() {
                 if !authenticated {
-                    problems.push(WorkflowProblem::ActsUnauthenticated(position));
+                    problems.push(WorkflowConfigError::ActsUnauthenticated(position));
                 }
                 if matches!(activity, Activity::ChangePassword(_)) && !knows_password {
-                    problems.push(WorkflowProblem::NeedsPassword(position));
+                    problems.push(WorkflowConfigError::NeedsPassword(position));
                 }
                 acted = true;
             }
         }
         if !self.activities.is_empty() && !acted {
-            problems.push(WorkflowProblem::NoAction);
+            problems.push(WorkflowConfigError::NoAction);
         }
         problems
     }

@@ -12,7 +12,7 @@ pub enum BackupError {
     BadRecipient(String),
     /// Another backup is under way on this node, or the realm key is being changed.
     #[error("{0}")]
-    NotNow(&'static str),
+    Unavailable(&'static str),
     /// This node cannot use the realm key.
     #[error(transparent)]
     Vault(#[from] VaultError),
@@ -24,7 +24,7 @@ pub enum BackupError {
     Read(#[from] ReadError),
     /// An internal error.
     #[error("the backup was interrupted: {0}")]
-    Broken(String),
+    Interrupted(String),
 }
 
 impl BackupError {
@@ -32,8 +32,8 @@ impl BackupError {
     pub fn code(&self) -> ErrorCode {
         match self {
             Self::BadRecipient(_) => ErrorCode::BadInput,
-            Self::NotNow(_) => ErrorCode::Busy,
-            Self::Vault(_) | Self::Broken(_) => ErrorCode::Internal,
+            Self::Unavailable(_) => ErrorCode::Busy,
+            Self::Vault(_) | Self::Interrupted(_) => ErrorCode::Internal,
             Self::Propose(error) => error.code(),
             Self::Read(error) => error.code(),
         }
@@ -42,7 +42,7 @@ impl BackupError {
 
 /// Makes backups. What leaves the process is sealed to its recipient.
 #[async_trait]
-pub trait Backups: Send + Sync {
+pub trait BackupService: Send + Sync {
     /// Commits an audit record for the actor, then starts a backup of the realm at one log index. It contains
     /// every write that was acknowledged before. There is one backup at a time.
     async fn begin(

@@ -10,52 +10,52 @@ use std::str::FromStr;
 /// SHA-256 of a realm authority's certificate, by which administrators identify realms.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-pub struct Fingerprint(pub [u8; 32]);
+pub struct CaFingerprint(pub [u8; 32]);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use the 64 hexadecimal digits that `passquorum status` shows as the realm's CA")]
-pub struct NotAFingerprint;
+pub struct ParseFingerprintError;
 
-impl fmt::Display for Fingerprint {
+impl fmt::Display for CaFingerprint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         HEXLOWER.encode_write(&self.0, f)
     }
 }
 
-impl FromStr for Fingerprint {
-    type Err = NotAFingerprint;
+impl FromStr for CaFingerprint {
+    type Err = ParseFingerprintError;
 
     /// Also accepts colons and upper case, as other programs print them.
-    fn from_str(text: &str) -> Result<Self, NotAFingerprint> {
+    fn from_str(text: &str) -> Result<Self, ParseFingerprintError> {
         let digits = text.trim().replace(':', "");
-        let bytes = HEXLOWER_PERMISSIVE.decode(digits.as_bytes()).map_err(|_| NotAFingerprint)?;
-        bytes.try_into().map(Self).map_err(|_| NotAFingerprint)
+        let bytes = HEXLOWER_PERMISSIVE.decode(digits.as_bytes()).map_err(|_| ParseFingerprintError)?;
+        bytes.try_into().map(Self).map_err(|_| ParseFingerprintError)
     }
 }
 
-impl TryFrom<String> for Fingerprint {
-    type Error = NotAFingerprint;
-    fn try_from(text: String) -> Result<Self, NotAFingerprint> {
+impl TryFrom<String> for CaFingerprint {
+    type Error = ParseFingerprintError;
+    fn try_from(text: String) -> Result<Self, ParseFingerprintError> {
         text.parse()
     }
 }
 
-impl From<Fingerprint> for String {
-    fn from(fingerprint: Fingerprint) -> Self {
+impl From<CaFingerprint> for String {
+    fn from(fingerprint: CaFingerprint) -> Self {
         fingerprint.to_string()
     }
 }
 
 /// The realm whose authority signed a bundle.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Signer {
+pub struct BundleSigner {
     /// The name in the certificate. It proves nothing, since the signer chooses it.
     pub name: String,
     /// The fingerprint of its certificate.
-    pub fingerprint: Fingerprint,
+    pub fingerprint: CaFingerprint,
 }
 
-impl fmt::Display for Signer {
+impl fmt::Display for BundleSigner {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "“{}” with the fingerprint {}", self.name, self.fingerprint)
     }
@@ -63,8 +63,8 @@ impl fmt::Display for Signer {
 
 /// Workflows as they were signed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Bundle {
-    pub signer: Signer,
+pub struct SignedBundle {
+    pub signer: BundleSigner,
     pub contents: BundledWorkflows,
 }
 
@@ -80,28 +80,28 @@ pub enum BundleError {
     #[error(
         "its signature does not match: the file was changed after it was signed, even if only in its line endings"
     )]
-    Changed,
+    BadSignature,
     /// It was signed neither by this realm nor by a trusted one.
     #[error(
         "it was signed by {0}, which is neither this realm's CA nor the one that you trust. If `passquorum status` shows that fingerprint in the realm that the file is to come from, name it as the one to trust"
     )]
-    Stranger(Signer),
+    UntrustedSigner(BundleSigner),
     /// What was signed cannot be read here.
     #[error("{0}")]
     Unreadable(String),
     /// The realm's authority cannot sign here.
     #[error("the workflows were not signed: {0}")]
-    NotSigned(String),
+    SigningFailed(String),
 }
 
 /// Signs bundles with the realm's authority, and reads those of others.
-pub trait Bundles: Send + Sync {
+pub trait BundleService: Send + Sync {
     /// Writes workflows as a text with a signature.
     fn write(&self, contents: &BundledWorkflows) -> Result<String, BundleError>;
 
     /// Reads a text that was signed by this realm, or by the one whose authority is trusted. The signature is
     /// checked first.
-    fn read(&self, text: &str, trusted: Option<Fingerprint>) -> Result<Bundle, BundleError>;
+    fn read(&self, text: &str, trusted: Option<CaFingerprint>) -> Result<SignedBundle, BundleError>;
 }
 
 #[cfg(test)]
@@ -110,7 +110,7 @@ mod tests {
 
     #[test]
     fn a_fingerprint_is_read_as_people_copy_it() {
-        let fingerprint = Fingerprint(std::array::from_fn(|place| u8::try_from(place * 8).unwrap()));
+        let fingerprint = CaFingerprint(std::array::from_fn(|place| u8::try_from(place * 8).unwrap()));
         let text = fingerprint.to_string();
         assert!(text.starts_with("00081018") && text.len() == 64, "{text}");
         let pairs: Vec<_> = text.as_bytes().chunks(2).map(|pair| String::from_utf8_lossy(pair)).collect();
@@ -120,7 +120,7 @@ mod tests {
         for wrong in
             ["", "00", &text[1..], &format!("{text}00"), &text.replace('8', "g"), &text.replace('0', "é")]
         {
-            assert_eq!(wrong.parse::<Fingerprint>(), Err(NotAFingerprint), "{wrong}");
+            assert_eq!(wrong.parse::<CaFingerprint>(), Err(ParseFingerprintError), "{wrong}");
         }
     }
 }

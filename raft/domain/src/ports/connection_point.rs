@@ -11,33 +11,33 @@ use crate::types::blob::Blob;
 use crate::types::ids::{NodeId, RealmId};
 use crate::types::time::Timestamp;
 use crate::types::utc;
-use passquorum_offline::record::Offer;
+use passquorum_offline::record::OfflineOffer;
 use serde::{Deserialize, Serialize};
 
 /// The container of a domain's points, relative to the domain's DN.
-pub const CONTAINER: &str = "CN=One Identity,CN=System";
+pub const CONTAINER_RDN: &str = "CN=One Identity,CN=System";
 /// The most characters of one keyword (`rangeUpper` of the attribute).
-pub const MAX_KEYWORD: usize = 256;
+pub const MAX_KEYWORD_LEN: usize = 256;
 
-const SERVER_URLS: &str = "CONFIGURATION.SERVER_URLS";
-const TIME_STAMP: &str = "CONFIGURATION.TIME_STAMP";
-const PRODUCT_VERSION: &str = "VERSION.ProductVersion";
-const REALM: &str = "passquorum.realm";
-const NODE: &str = "passquorum.node";
+const SERVER_URLS_KEYWORD: &str = "CONFIGURATION.SERVER_URLS";
+const TIMESTAMP_KEYWORD: &str = "CONFIGURATION.TIME_STAMP";
+const VERSION_KEYWORD: &str = "VERSION.ProductVersion";
+const REALM_KEYWORD: &str = "passquorum.realm";
+const NODE_KEYWORD: &str = "passquorum.node";
 
 /// What the point of one node should show.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Point {
+pub struct ConnectionPoint {
     pub realm: RealmId,
     pub node: NodeId,
     /// Where its Self-Service site is, under the path that the replaced product had.
     pub url: String,
     /// What computers need to enrol for offline reset.
-    pub offer: Option<Offer>,
+    pub offer: Option<OfflineOffer>,
 }
 
-impl Point {
-    pub(crate) fn of(realm: RealmId, instance: &Instance, offer: Option<Offer>) -> Self {
+impl ConnectionPoint {
+    pub(crate) fn of(realm: RealmId, instance: &Instance, offer: Option<OfflineOffer>) -> Self {
         let url = format!("{}/PMUser/", instance.site_url.trim_end_matches('/'));
         Self { realm, node: instance.id, url, offer }
     }
@@ -59,28 +59,28 @@ impl Point {
     #[must_use]
     pub fn keywords(&self, stamp: Timestamp) -> Vec<String> {
         let mut keywords = self.lasting();
-        keywords.push(format!("{TIME_STAMP}={}", utc::format(stamp)));
+        keywords.push(format!("{TIMESTAMP_KEYWORD}={}", utc::format(stamp)));
         keywords
     }
 
     fn lasting(&self) -> Vec<String> {
         let own = [
-            format!("{SERVER_URLS}={}", self.url),
-            format!("{PRODUCT_VERSION}={}", env!("CARGO_PKG_VERSION")),
-            format!("{REALM}={}", self.realm),
-            format!("{NODE}={}", self.node),
+            format!("{SERVER_URLS_KEYWORD}={}", self.url),
+            format!("{VERSION_KEYWORD}={}", env!("CARGO_PKG_VERSION")),
+            format!("{REALM_KEYWORD}={}", self.realm),
+            format!("{NODE_KEYWORD}={}", self.node),
         ];
-        own.into_iter().chain(self.offer.iter().flat_map(Offer::keywords)).collect()
+        own.into_iter().chain(self.offer.iter().flat_map(OfflineOffer::keywords)).collect()
     }
 
     pub(crate) fn is_too_long(&self) -> bool {
-        self.lasting().iter().any(|keyword| keyword.chars().count() > MAX_KEYWORD)
+        self.lasting().iter().any(|keyword| keyword.chars().count() > MAX_KEYWORD_LEN)
     }
 }
 
 /// A service connection point that was found in the directory.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct FoundPoint {
+pub struct ExistingPoint {
     pub dn: DistinguishedName,
     /// Its common name.
     pub name: String,
@@ -97,7 +97,7 @@ pub struct FoundPoint {
 /// The owner of a point.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-pub enum Owner {
+pub enum PointOwner {
     /// A node of this realm.
     Node { node: NodeId },
     /// Another realm.
@@ -106,28 +106,28 @@ pub enum Owner {
     Foreign,
 }
 
-impl FoundPoint {
+impl ExistingPoint {
     /// Its owner. This realm's points are recognised by their names alone, which no other program uses.
     #[must_use]
-    pub fn owner(&self, realm: RealmId) -> Owner {
+    pub fn owner(&self, realm: RealmId) -> PointOwner {
         let prefix = format!("passquorum-{realm}-");
         let node = self.name.strip_prefix(&prefix).and_then(|digits| {
             let node = digits.parse().ok().map(NodeId)?;
             (node.to_string() == digits).then_some(node)
         });
         if let Some(node) = node {
-            return Owner::Node { node };
+            return PointOwner::Node { node };
         }
-        match self.keyword(REALM).and_then(|realm| realm.parse().ok()) {
-            Some(other) if other != realm => Owner::OtherRealm { realm: other },
-            _ => Owner::Foreign,
+        match self.keyword(REALM_KEYWORD).and_then(|realm| realm.parse().ok()) {
+            Some(other) if other != realm => PointOwner::OtherRealm { realm: other },
+            _ => PointOwner::Foreign,
         }
     }
 
     /// Whether this realm keeps it for one of its nodes.
     #[must_use]
     pub fn is_of_a_node_of(&self, realm: RealmId) -> bool {
-        matches!(self.owner(realm), Owner::Node { .. })
+        matches!(self.owner(realm), PointOwner::Node { .. })
     }
 
     fn keyword(&self, name: &str) -> Option<&str> {
@@ -137,30 +137,30 @@ impl FoundPoint {
     /// When the point was last confirmed.
     #[must_use]
     pub fn stamp(&self) -> Option<Timestamp> {
-        utc::parse(self.keyword(TIME_STAMP)?)
+        utc::parse(self.keyword(TIMESTAMP_KEYWORD)?)
     }
 
     /// The time stamp as written.
     #[must_use]
     pub fn stamp_text(&self) -> Option<&str> {
-        self.keyword(TIME_STAMP)
+        self.keyword(TIMESTAMP_KEYWORD)
     }
 
     /// The sites that it names.
     #[must_use]
     pub fn urls(&self) -> Vec<&str> {
-        let urls = self.keyword(SERVER_URLS).unwrap_or_default();
+        let urls = self.keyword(SERVER_URLS_KEYWORD).unwrap_or_default();
         urls.split(';').map(str::trim).filter(|url| !url.is_empty()).collect()
     }
 
     /// The program's version.
     #[must_use]
     pub fn version(&self) -> Option<&str> {
-        self.keyword(PRODUCT_VERSION)
+        self.keyword(VERSION_KEYWORD)
     }
 
     /// Whether it matches `point` exactly, ignoring the time stamp.
-    pub(crate) fn shows(&self, point: &Point) -> bool {
+    pub(crate) fn shows(&self, point: &ConnectionPoint) -> bool {
         let lasting = point.lasting();
         let is_there = |keyword: &String| self.keywords.contains(keyword);
         self.keywords.len() == lasting.len() + 1

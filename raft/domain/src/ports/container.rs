@@ -4,7 +4,7 @@
 //! domain controller. The fence never decreases. So a deposed leader that wakes up cannot overwrite what its successor
 //! wrote, however late its request arrives.
 
-use super::{DirectoryError, DirectoryReason};
+use super::{DirectoryError, DirectoryErrorKind};
 use crate::types::blob::Blob;
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
@@ -30,23 +30,23 @@ impl fmt::Display for Fence {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("a fence is a term and a log index, such as 3.141")]
-pub struct NotAFence;
+pub struct ParseFenceError;
 
 impl FromStr for Fence {
-    type Err = NotAFence;
+    type Err = ParseFenceError;
 
-    fn from_str(text: &str) -> Result<Self, NotAFence> {
-        let (term, index) = text.split_once('.').ok_or(NotAFence)?;
-        let number = |digits: &str| digits.parse().map_err(|_| NotAFence);
+    fn from_str(text: &str) -> Result<Self, ParseFenceError> {
+        let (term, index) = text.split_once('.').ok_or(ParseFenceError)?;
+        let number = |digits: &str| digits.parse().map_err(|_| ParseFenceError);
         let fence = Self { term: number(term)?, index: number(index)? };
         // Accept the canonical form only. We never write another, and could not delete it by value.
-        if fence.to_string() == text { Ok(fence) } else { Err(NotAFence) }
+        if fence.to_string() == text { Ok(fence) } else { Err(ParseFenceError) }
     }
 }
 
 /// What a container holds.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Held {
+pub struct ContainerContent {
     /// The fence it was written under.
     pub fence: Fence,
     /// The document; empty if it was removed by hand.
@@ -56,9 +56,9 @@ pub struct Held {
 /// A cheap change marker: two marks are equal if the object did not change in between. Read the mark before the object,
 /// so that no change is missed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Mark(pub u64);
+pub struct ChangeMarker(pub u64);
 
-impl Mark {
+impl ChangeMarker {
     /// Hashes a value into a mark.
     #[must_use]
     pub fn of(what: &impl Hash) -> Self {
@@ -102,18 +102,18 @@ pub enum ContainerError {
 impl From<DirectoryError> for ContainerError {
     fn from(error: DirectoryError) -> Self {
         match error.reason {
-            DirectoryReason::Unreachable
-            | DirectoryReason::NoTls
-            | DirectoryReason::UntrustedCertificate
-            | DirectoryReason::CertificateOfOther
-            | DirectoryReason::CertificateOutdated
-            | DirectoryReason::ReadOnly
-            | DirectoryReason::NoStartTls
-            | DirectoryReason::BindRefused => Self::Unreachable(error),
-            DirectoryReason::AccessDenied => Self::Denied(error),
-            DirectoryReason::ForeignValue => Self::Foreign(error),
-            DirectoryReason::Changed => Self::Changed,
-            DirectoryReason::NoAnswer => Self::Unknown(error),
+            DirectoryErrorKind::Unreachable
+            | DirectoryErrorKind::NoTls
+            | DirectoryErrorKind::UntrustedCertificate
+            | DirectoryErrorKind::CertificateNameMismatch
+            | DirectoryErrorKind::CertificateOutdated
+            | DirectoryErrorKind::ReadOnly
+            | DirectoryErrorKind::NoStartTls
+            | DirectoryErrorKind::BindRefused => Self::Unreachable(error),
+            DirectoryErrorKind::AccessDenied => Self::Denied(error),
+            DirectoryErrorKind::ForeignValue => Self::Foreign(error),
+            DirectoryErrorKind::Changed => Self::Changed,
+            DirectoryErrorKind::NoResponse => Self::Unknown(error),
             _ => Self::Refused(error),
         }
     }
@@ -121,15 +121,15 @@ impl From<DirectoryError> for ContainerError {
 
 /// One container on one domain controller.
 #[async_trait]
-pub trait Container: Send + Sync {
+pub trait StorageContainer: Send + Sync {
     /// Its content; `None` if it does not exist yet, or was emptied.
-    async fn read(&self) -> Result<Option<Held>, ContainerError>;
+    async fn read(&self) -> Result<Option<ContainerContent>, ContainerError>;
 
-    /// Returns a mark that changes whenever the result of [`Container::read`] does.
-    async fn mark(&self) -> Result<Mark, ContainerError> {
+    /// Returns a mark that changes whenever the result of [`StorageContainer::read`] does.
+    async fn mark(&self) -> Result<ChangeMarker, ContainerError> {
         let held = self.read().await?;
         let seen = held.as_ref().map(|held| (held.fence, held.document.as_bytes()));
-        Ok(Mark::of(&seen))
+        Ok(ChangeMarker::of(&seen))
     }
 
     /// Removes it, so that it is created again. Refuses the container of another realm or program. A missing
@@ -173,7 +173,7 @@ mod tests {
         for text in
             ["", "3", "3.", ".1", "03.141", "+3.141", "3.141 ", "3.141.5", "-1.1", "3.99999999999999999999"]
         {
-            assert_eq!(text.parse::<Fence>(), Err(NotAFence), "{text}");
+            assert_eq!(text.parse::<Fence>(), Err(ParseFenceError), "{text}");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The directory port: what can be asked of one domain, and how that can fail.
 
-use super::directory_error::{DirectoryError, DirectoryReason, Retry};
+use super::directory_error::{DirectoryError, DirectoryErrorKind, RetrySafety};
 use super::discovery::DiscoveredDomain;
 use super::{SelfTestListener, SelfTestRequest};
 use crate::authentication::secret::Password;
@@ -8,18 +8,18 @@ use crate::config::DomainConnection;
 use crate::config::connected_systems::IdentifyingAttribute;
 use crate::directory::{AccountUse, DomainLockout};
 use crate::directory::{
-    Address, ClientController, Computer, ComputerName, DistinguishedName, DomainPasswordAges,
-    DomainPasswordRules, ListedUser, LoginName, PersonQuery, UserRecord, UserRef,
+    ClientController, ComputerAccount, ComputerName, ControllerAddress, DistinguishedName,
+    DomainPasswordAges, DomainPasswordRules, ListedUser, LoginName, PersonQuery, UserRecord, UserRef,
 };
-use crate::policy::profile::{HeldProfile, ProfileValue, RequirementsDigest};
-use crate::policy::scope::Belonging;
+use crate::policy::profile::{DirectoryProfile, ProfileValue, RequirementsDigest};
+use crate::policy::scope::ScopeMemberships;
 use crate::policy::workflow::UserAttribute;
-use crate::ports::rights::{RightsAsked, RightsReport};
-use crate::ports::{ConnectionPoints, Container, ContainerError, ObjectQuery};
+use crate::ports::rights::{RightsQuery, RightsReport};
+use crate::ports::{ConnectionPoints, ContainerError, ObjectQuery, StorageContainer};
 use crate::types::ids::ConnectionId;
 use crate::types::time::Timestamp;
 use async_trait::async_trait;
-use passquorum_rules::facts::Attribute;
+use passquorum_rules::context::AttributeName;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -52,16 +52,16 @@ pub enum BarredReason {
 
 /// The result of looking a name up.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Found {
-    Nobody,
+pub enum UserLookup {
+    NotFound,
     One(Box<UserRecord>),
     /// Several users match. The caller must not guess between them.
-    Several,
+    Ambiguous,
 }
 
 /// A user who matches a search.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Candidate {
+pub struct UserCandidate {
     pub record: UserRecord,
     /// The values of the requested attributes that are set.
     pub shown: Vec<String>,
@@ -78,13 +78,13 @@ pub struct ResetOptions {
 
 /// Which users are listed: those who meet all of these conditions.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Listing {
+pub struct UserFilter {
     /// Below this object; without it, below the connection's search base.
     pub below: Option<DistinguishedName>,
     /// Members of this group: directly, through nested groups, or because it is the primary group.
     pub member_of: Option<DistinguishedName>,
     /// Whether they have a profile.
-    pub profile: HavingProfile,
+    pub profile: ProfileFilter,
     /// Users who have a foreign value in this attribute, which prevents a profile there.
     pub foreign_in: Option<String>,
     /// Whether to find out when their passwords were set and expire, which costs the controller work for each user.
@@ -93,14 +93,14 @@ pub struct Listing {
     pub searched: bool,
 }
 
-impl Listing {
+impl UserFilter {
     /// The attributes for [`ListedUser::searched`].
     #[must_use]
     pub fn searched_attributes(&self) -> Vec<&'static str> {
-        PersonQuery::SCANNED
+        PersonQuery::SCANNED_ATTRIBUTES
             .into_iter()
-            .chain(PersonQuery::TELEPHONES)
-            .chain([PersonQuery::ALIASES])
+            .chain(PersonQuery::PHONE_ATTRIBUTES)
+            .chain([PersonQuery::ALIAS_ATTRIBUTE])
             .filter(|_| self.searched)
             .collect()
     }
@@ -108,18 +108,18 @@ impl Listing {
 
 /// Whether a listed user has a profile.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum HavingProfile {
+pub enum ProfileFilter {
     /// Does not matter.
     #[default]
-    OrNot,
+    Any,
     /// In the present attribute or the former one.
-    Anywhere,
+    InEitherAttribute,
     /// In the present attribute.
-    InPresentAttribute,
+    InCurrentAttribute,
     /// In the former attribute, if the connection names one.
     InFormerAttribute,
     /// A profile that was made under other requirements than these.
-    MadeUnderOthers(RequirementsDigest),
+    DigestOtherThan(RequirementsDigest),
 }
 
 /// A list of users that is read page by page. After a failure it has to be started again.
@@ -152,12 +152,12 @@ pub struct PasswordOwner {
 #[async_trait]
 pub trait Directory: Send + Sync {
     /// Looks a user up by sAMAccountName, userPrincipalName, mail or the value of an attribute.
-    async fn find(&self, name: &LoginName) -> Result<Found, DirectoryError>;
+    async fn find(&self, name: &LoginName) -> Result<UserLookup, DirectoryError>;
 
     /// Like [`Self::find`], but asks the controller that the visitor's computer uses. The connection must allow that,
     /// and the controller must belong to the domain. Otherwise the hint is ignored, as it is in directories without a
     /// choice of controllers.
-    async fn find_near(&self, name: &LoginName, _: &ClientController) -> Result<Found, DirectoryError> {
+    async fn find_near(&self, name: &LoginName, _: &ClientController) -> Result<UserLookup, DirectoryError> {
         self.find(name).await
     }
 
@@ -167,7 +167,7 @@ pub trait Directory: Send + Sync {
         query: &PersonQuery,
         shown: &[&'static str],
         most: u32,
-    ) -> Result<Vec<Candidate>, DirectoryError>;
+    ) -> Result<Vec<UserCandidate>, DirectoryError>;
 
     /// Reads a user again by `objectGUID`.
     async fn read(&self, user: &UserRef) -> Result<UserRecord, DirectoryError>;
@@ -189,11 +189,11 @@ pub trait Directory: Send + Sync {
     async fn values(
         &self,
         user: &UserRef,
-        wanted: &BTreeSet<Attribute>,
-    ) -> Result<BTreeMap<Attribute, Vec<String>>, DirectoryError> {
+        wanted: &BTreeSet<AttributeName>,
+    ) -> Result<BTreeMap<AttributeName, Vec<String>>, DirectoryError> {
         let named =
             |known: UserAttribute| wanted.iter().find(|one| one.as_str().eq_ignore_ascii_case(known.name()));
-        let known = UserAttribute::NAMES
+        let known = UserAttribute::LDAP_NAMES
             .iter()
             .filter_map(|name| name.parse().ok())
             .filter(|known| named(*known).is_some())
@@ -204,14 +204,14 @@ pub trait Directory: Send + Sync {
 
     /// Which of these groups the user is a member of (directly, through nested groups or as the primary
     /// group), and which of these containers the user is in, in any notation of the names. Missing objects
-    /// are reported: a denied group or OU that was renamed must not let its users in. Sets [`Belonging::is_protected`] also
+    /// are reported: a denied group or OU that was renamed must not let its users in. Sets [`ScopeMemberships::is_protected`] also
     /// without groups and containers.
     async fn belonging(
         &self,
         user: &UserRecord,
         groups: &[DistinguishedName],
         containers: &[DistinguishedName],
-    ) -> Result<Belonging, DirectoryError>;
+    ) -> Result<ScopeMemberships, DirectoryError>;
 
     /// Returns the names that match no object in this directory.
     async fn missing(&self, names: &[DistinguishedName]) -> Result<Vec<DistinguishedName>, DirectoryError>;
@@ -256,7 +256,7 @@ pub trait Directory: Send + Sync {
     async fn enable(&self, user: &UserRef) -> Result<(), DirectoryError>;
 
     /// Sets `pwdLastSet` to 0: the password must be changed at next logon. Fails with
-    /// [`DirectoryReason::NeverDemanded`] if that would have no effect, and with [`DirectoryReason::CannotChange`] if the
+    /// [`DirectoryErrorKind::NeverDemanded`] if that would have no effect, and with [`DirectoryErrorKind::CannotChange`] if the
     /// user could not do it.
     async fn set_must_change(&self, user: &UserRef) -> Result<(), DirectoryError>;
 
@@ -309,32 +309,35 @@ pub trait Directory: Send + Sync {
     }
 
     /// Reads the profile attribute, and how often it was written if the directory reports that.
-    /// [`DirectoryReason::ForeignValue`] if it has another content.
-    async fn read_profile(&self, user: &UserRef) -> Result<HeldProfile, DirectoryError>;
+    /// [`DirectoryErrorKind::ForeignValue`] if it has another content.
+    async fn read_profile(&self, user: &UserRef) -> Result<DirectoryProfile, DirectoryError>;
 
     /// Writes or clears the profile attribute if it is unchanged since it was read; else
-    /// [`DirectoryReason::Changed`].
+    /// [`DirectoryErrorKind::Changed`].
     async fn write_profile(
         &self,
         user: &UserRef,
-        expected: &HeldProfile,
+        expected: &DirectoryProfile,
         new: Option<&ProfileValue>,
     ) -> Result<(), DirectoryError>;
 
     /// Starts a list of users, in no particular order.
-    async fn list(&self, listing: &Listing) -> Result<Box<dyn UserPages>, DirectoryError>;
+    async fn list(&self, listing: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError>;
 
     /// Looks a computer up, and whether it is in one of these groups. The default implementation knows no computers.
     async fn computer(
         &self,
         _: &ComputerName,
         _: &[DistinguishedName],
-    ) -> Result<Option<Computer>, DirectoryError> {
+    ) -> Result<Option<ComputerAccount>, DirectoryError> {
         Ok(None)
     }
 
     /// The computers that have enrolled for offline reset, and whether each is in one of these groups.
-    async fn enrolled_computers(&self, _: &[DistinguishedName]) -> Result<Vec<Computer>, DirectoryError> {
+    async fn enrolled_computers(
+        &self,
+        _: &[DistinguishedName],
+    ) -> Result<Vec<ComputerAccount>, DirectoryError> {
         Ok(Vec::new())
     }
 
@@ -343,7 +346,7 @@ pub trait Directory: Send + Sync {
 
     /// Checks whether the access account has the rights that it needs, without changing anything; `None` for
     /// directories without rights.
-    async fn rights(&self, _: &RightsAsked) -> Result<Option<RightsReport>, DirectoryError> {
+    async fn rights(&self, _: &RightsQuery) -> Result<Option<RightsReport>, DirectoryError> {
         Ok(None)
     }
 
@@ -355,8 +358,8 @@ pub trait Directory: Send + Sync {
     /// Runs [`Self::check`] on each controller, in order of preference, until one refuses the account.
     async fn check_each(&self) -> Vec<ControllerCheck> {
         let (dc, outcome) = match self.check().await {
-            Ok(()) => ("the directory".to_owned(), CheckOutcome::Serves),
-            Err(error) => (error.dc.clone(), CheckOutcome::Fails(error)),
+            Ok(()) => ("the directory".to_owned(), CheckOutcome::Healthy),
+            Err(error) => (error.dc.clone(), CheckOutcome::Failed(error)),
         };
         vec![ControllerCheck { dc, outcome }]
     }
@@ -373,10 +376,10 @@ pub struct ControllerCheck {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum CheckOutcome {
     /// It was reached and accepts the access account.
-    Serves,
-    Fails(DirectoryError),
+    Healthy,
+    Failed(DirectoryError),
     /// It was skipped: another one had refused the access account, or there was no time left for this one.
-    NotAsked,
+    Skipped,
 }
 
 /// The results of pushing changes to the controllers of the configured AD sites, since this node opened the directory.
@@ -390,7 +393,7 @@ pub struct PushReport {
 
 /// The directories of the realm's domain connections.
 #[async_trait]
-pub trait Directories: Send + Sync {
+pub trait DirectoryProvider: Send + Sync {
     /// The directory of one connection, as the present configuration describes it.
     async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError>;
 
@@ -399,10 +402,10 @@ pub trait Directories: Send + Sync {
     async fn try_out(&self, connection: &DomainConnection) -> Result<(), DirectoryError>;
 
     /// Finds a domain by its DNS name or by one of its controllers. It sends no credentials.
-    async fn discover(&self, name: &Address) -> Result<DiscoveredDomain, DirectoryError> {
+    async fn discover(&self, name: &ControllerAddress) -> Result<DiscoveredDomain, DirectoryError> {
         let dc = name.to_string();
-        let reason = DirectoryReason::Unreachable;
-        Err(DirectoryError { dc, operation: "discover", reason, ad_code: None, retry: Retry::Safe })
+        let reason = DirectoryErrorKind::Unreachable;
+        Err(DirectoryError { dc, operation: "discover", reason, ad_code: None, retry: RetrySafety::Safe })
     }
 
     /// The service connection points of a connection's domain; `None` where there cannot be any.
@@ -417,18 +420,18 @@ pub trait Directories: Send + Sync {
         _: &SelfTestRequest<'_>,
         _: &mut dyn SelfTestListener,
     ) -> Result<(), DirectoryError> {
-        let reason = DirectoryReason::Unreachable;
+        let reason = DirectoryErrorKind::Unreachable;
         Err(DirectoryError {
             dc: String::new(),
             operation: "self-test",
             reason,
             ad_code: None,
-            retry: Retry::Pointless,
+            retry: RetrySafety::Pointless,
         })
     }
 
     /// The container of the realm's mirror; `None` if it has none.
-    async fn mirrored(&self) -> Result<Option<Arc<dyn Container>>, ContainerError> {
+    async fn mirrored(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
         Ok(None)
     }
 }

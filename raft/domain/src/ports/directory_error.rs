@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// Whether a failed directory call may be tried again.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Retry {
+pub enum RetrySafety {
     /// The request did not reach a domain controller; another try is safe.
     Safe,
     /// It was refused; the same request will be refused again.
@@ -23,16 +23,16 @@ pub struct DirectoryError {
     pub dc: String,
     /// The operation, such as `reset password`.
     pub operation: &'static str,
-    pub reason: DirectoryReason,
+    pub reason: DirectoryErrorKind,
     /// The directory's own code: the Win32 error of the message (`0x52D`), or the LDAP result code.
     pub ad_code: Option<u32>,
     /// Whether to try again.
-    pub retry: Retry,
+    pub retry: RetrySafety,
 }
 
 /// Why a directory call failed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum DirectoryReason {
+pub enum DirectoryErrorKind {
     /// No connection, or it broke.
     #[error("it cannot be reached")]
     Unreachable,
@@ -47,7 +47,7 @@ pub enum DirectoryReason {
     UntrustedCertificate,
     /// Its certificate names another host.
     #[error("its certificate is not trusted: it is for another name than the one that the connection uses")]
-    CertificateOfOther,
+    CertificateNameMismatch,
     /// Its certificate has expired or is not valid yet.
     #[error("its certificate is not trusted: it has expired, or is not valid yet by this host's clock")]
     CertificateOutdated,
@@ -103,25 +103,25 @@ pub enum DirectoryReason {
     Refused,
     /// It was sent and no answer came.
     #[error("no answer came; it may have happened")]
-    NoAnswer,
+    NoResponse,
     /// Only a check of the connection reports this.
     #[error("it has no object with the name of the search base, so no user can be found")]
     NoSuchBase,
     /// As [`Self::PasswordPolicy`], from a server that says which rule it is.
     #[error("the directory refuses the password: {0}")]
-    PasswordRule(BrokenRule),
+    PasswordRule(PasswordRuleError),
     #[error("it limits how many entries the access account may list")]
     SizeLimit,
     /// Its root entry shows another kind than the connection has.
     #[error("it is {0}, and the connection is of another kind")]
-    OtherKind(DirectoryKind),
+    KindMismatch(DirectoryKind),
     #[error("it refuses StartTLS, so no password was sent")]
     NoStartTls,
 }
 
 /// A rule of the directory that a new password breaks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum BrokenRule {
+pub enum PasswordRuleError {
     #[error("it is too short")]
     TooShort,
     #[error("it is too simple")]
@@ -132,7 +132,7 @@ pub enum BrokenRule {
     UsedBefore,
 }
 
-impl DirectoryReason {
+impl DirectoryErrorKind {
     /// Whether the new password breaks a rule, so that another one may be accepted.
     #[must_use]
     pub fn refuses_password(self) -> bool {
@@ -142,7 +142,7 @@ impl DirectoryReason {
     /// Whether the controller's certificate was rejected.
     #[must_use]
     pub fn is_untrusted(self) -> bool {
-        matches!(self, Self::UntrustedCertificate | Self::CertificateOfOther | Self::CertificateOutdated)
+        matches!(self, Self::UntrustedCertificate | Self::CertificateNameMismatch | Self::CertificateOutdated)
     }
 
     #[must_use]
@@ -151,15 +151,15 @@ impl DirectoryReason {
             Self::Unreachable
             | Self::NoTls
             | Self::UntrustedCertificate
-            | Self::CertificateOfOther
+            | Self::CertificateNameMismatch
             | Self::CertificateOutdated
             | Self::ReadOnly
-            | Self::OtherKind(_)
+            | Self::KindMismatch(_)
             | Self::NoStartTls
             | Self::BindRefused => ErrorCode::DirectoryUnreachable,
             Self::PasswordPolicy | Self::PasswordRule(_) => ErrorCode::PasswordPolicy,
             Self::WrongPassword => ErrorCode::WrongCredentials,
-            Self::NoAnswer => ErrorCode::UnknownOutcome,
+            Self::NoResponse => ErrorCode::UnknownOutcome,
             Self::NotFound => ErrorCode::NotFound,
             Self::CannotChange => ErrorCode::Forbidden,
             Self::ForeignValue => ErrorCode::ForeignValue,
@@ -181,7 +181,7 @@ impl DirectoryReason {
             Self::SizeLimit => {
                 "Run the script of passquorum directory delegate, which lifts the limit for the access account."
             }
-            Self::OtherKind(_) => {
+            Self::KindMismatch(_) => {
                 "Correct the kind of the connection: passquorum connection set --kind KIND."
             }
             Self::NoStartTls => "Give the server a certificate, or use ldaps://host.",

@@ -1,6 +1,6 @@
 //! What the controllers of a domain tell a client that has no account and trusts none of them yet.
 
-use crate::directory::{Address, DirectoryKind, DistinguishedName};
+use crate::directory::{ControllerAddress, DirectoryKind, DistinguishedName};
 use data_encoding::HEXUPPER;
 use sha2::{Digest as _, Sha256};
 
@@ -17,7 +17,7 @@ pub struct DiscoveredDomain {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DiscoveredController {
-    pub address: Address,
+    pub address: ControllerAddress,
     /// The certificates that it presents, in DER, its own first.
     pub chain: Vec<Vec<u8>>,
     /// Whether its certificate has the domain's name too, as `dns://` entries need.

@@ -3,7 +3,7 @@
 
 use crate::policy::workflow::Identifier;
 use crate::types::error_code::ErrorCode;
-use crate::types::utc::Moment;
+use crate::types::utc::DateTimeParts;
 use async_trait::async_trait;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
@@ -14,7 +14,7 @@ use zeroize::Zeroize as _;
 /// function of that name, if it has one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Phase {
+pub enum ScriptPhase {
     /// Before its page is shown.
     PreLoad,
     /// After its form was filled in. For a built-in activity the entered values are not passed on.
@@ -25,7 +25,7 @@ pub enum Phase {
     Executing,
 }
 
-impl Phase {
+impl ScriptPhase {
     /// Its name in scripts.
     #[must_use]
     pub fn name(self) -> &'static str {
@@ -41,10 +41,10 @@ impl Phase {
 /// What scripts and commands receive. It is not `Debug`, and is wiped: a command receives secrets.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct ScriptInput {
-    pub phase: Phase,
+    pub phase: ScriptPhase,
     /// The current time: neither scripts nor their engine have a clock.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub time: Option<Moment>,
+    pub time: Option<DateTimeParts>,
     /// The user's `objectGUID`, for a command. Neither the script nor the author of the activity can change
     /// it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -66,38 +66,38 @@ impl Drop for ScriptInput {
 /// What a script or command returns.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub struct Answered {
+pub struct ScriptOutput {
     /// The reason, for the user, why they cannot continue; `None` if they can.
     pub refuse: Option<String>,
-    /// Paragraphs that the page shows after the instruction. For [`Phase::PreLoad`] only, which comes before
+    /// Paragraphs that the page shows after the instruction. For [`ScriptPhase::PreLoad`] only, which comes before
     /// the page.
     pub show: Vec<String>,
     /// Values to store for later activities.
     pub set: BTreeMap<Identifier, String>,
 }
 
-impl Answered {
+impl ScriptOutput {
     /// The longest text for users, in bytes of all paragraphs.
-    pub const LONGEST: usize = 8_000;
+    pub const MAX_TEXT_BYTES: usize = 8_000;
 
     /// Reads an answer; `None` if it is not valid or too long.
     #[must_use]
     pub fn read(json: &[u8]) -> Option<Self> {
         let answered: Self = serde_json::from_slice(json).ok()?;
         let texts = answered.show.iter().chain(&answered.refuse);
-        (texts.map(String::len).sum::<usize>() <= Self::LONGEST).then_some(answered)
+        (texts.map(String::len).sum::<usize>() <= Self::MAX_TEXT_BYTES).then_some(answered)
     }
 }
 
 /// A line for administrators.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PrintedLine {
+pub struct ScriptLogLine {
     /// The script line that printed it, counted from 1; 0 for a command's output.
     pub line: usize,
     pub text: String,
 }
 
-impl fmt::Display for PrintedLine {
+impl fmt::Display for ScriptLogLine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.line {
             0 => f.write_str(&self.text),
@@ -110,27 +110,27 @@ impl fmt::Display for PrintedLine {
 /// see them.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Printed(VecDeque<PrintedLine>);
+pub struct ScriptLog(VecDeque<ScriptLogLine>);
 
-impl Printed {
+impl ScriptLog {
     /// The maximum number of lines.
-    pub const LINES: usize = 30;
+    pub const MAX_LINES: usize = 30;
     /// Lines are cut to this many characters.
-    pub const LONGEST: usize = 200;
+    pub const MAX_LINE_LEN: usize = 200;
 
     /// Adds a text, line by line, and drops the oldest lines if there is no room.
     pub fn add(&mut self, line: usize, text: &str) {
         for text in text.lines().filter(|text| !text.trim().is_empty()) {
-            let shown = text.chars().take(Self::LONGEST).map(|c| if c.is_control() { ' ' } else { c });
-            self.0.push_back(PrintedLine { line, text: shown.collect() });
-            if self.0.len() > Self::LINES {
+            let shown = text.chars().take(Self::MAX_LINE_LEN).map(|c| if c.is_control() { ' ' } else { c });
+            self.0.push_back(ScriptLogLine { line, text: shown.collect() });
+            if self.0.len() > Self::MAX_LINES {
                 self.0.pop_front();
             }
         }
     }
 
     /// The lines, oldest first.
-    pub fn lines(&self) -> impl Iterator<Item = &PrintedLine> {
+    pub fn lines(&self) -> impl Iterator<Item = &ScriptLogLine> {
         self.0.iter()
     }
 }
@@ -138,7 +138,7 @@ impl Printed {
 /// An error in a script, with its position.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[error("{}{message}", place(.line, .column))]
-pub struct ScriptFault {
+pub struct ScriptError {
     /// Counted from 1; 0 for the script as a whole.
     pub line: usize,
     /// Counted from 1.
@@ -159,7 +159,7 @@ pub enum ExtensionError {
     Busy,
     /// The script has an error or exceeded a limit.
     #[error("the script fails: {0}")]
-    Script(#[from] ScriptFault),
+    Script(#[from] ScriptError),
     /// The script's process did not end normally.
     #[error("the script was stopped: {0}")]
     Stopped(String),
@@ -189,33 +189,33 @@ impl ExtensionError {
 
 /// The result and the output of one run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Ran {
+pub struct ExtensionOutcome {
     /// The answer, or the reason why there is none.
-    pub answer: Result<Answered, ExtensionError>,
-    pub printed: Printed,
+    pub answer: Result<ScriptOutput, ExtensionError>,
+    pub printed: ScriptLog,
 }
 
 /// A run that printed nothing.
-impl From<Result<Answered, ExtensionError>> for Ran {
-    fn from(answer: Result<Answered, ExtensionError>) -> Self {
-        Self { answer, printed: Printed::default() }
+impl From<Result<ScriptOutput, ExtensionError>> for ExtensionOutcome {
+    fn from(answer: Result<ScriptOutput, ExtensionError>) -> Self {
+        Self { answer, printed: ScriptLog::default() }
     }
 }
 
 /// Runs scripts and commands. Every run ends, and none can stop the node.
 #[async_trait]
-pub trait Extensions: Send + Sync {
+pub trait ExtensionRunner: Send + Sync {
     /// Reads a script without running it; [`ExtensionError::Script`] says where it is wrong.
     async fn check(&self, script: &str) -> Result<(), ExtensionError>;
 
     /// Runs a script.
-    async fn script(&self, script: &str, told: &ScriptInput) -> Ran;
+    async fn script(&self, script: &str, told: &ScriptInput) -> ExtensionOutcome;
 
     /// Whether the settings of this node allow a command of this name.
     fn allows(&self, name: &Identifier) -> bool;
 
     /// Runs a command that this node's settings allow.
-    async fn command(&self, name: &Identifier, told: &ScriptInput) -> Ran;
+    async fn command(&self, name: &Identifier, told: &ScriptInput) -> ExtensionOutcome;
 }
 
 #[cfg(test)]
@@ -224,28 +224,28 @@ mod tests {
 
     #[test]
     fn an_answer_is_taken_whole_or_not_at_all() {
-        assert_eq!(Answered::read(b"{}"), Some(Answered::default()));
+        assert_eq!(ScriptOutput::read(b"{}"), Some(ScriptOutput::default()));
         let all = br#"{"refuse": "No.", "show": ["One.", "Two."], "set": {"badge": "7"}}"#;
-        assert_eq!(Answered::read(all).unwrap().set.len(), 1);
-        let long = format!(r#"{{"refuse": "{}"}}"#, "x".repeat(Answered::LONGEST + 1));
+        assert_eq!(ScriptOutput::read(all).unwrap().set.len(), 1);
+        let long = format!(r#"{{"refuse": "{}"}}"#, "x".repeat(ScriptOutput::MAX_TEXT_BYTES + 1));
         for wrong in
             ["", "done", "null", r#"{"sett": {}}"#, r#"{"set": {"No": "x"}}"#, r#"{"set": {"a": 1}}"#, &long]
         {
-            assert_eq!(Answered::read(wrong.as_bytes()), None, "{wrong}");
+            assert_eq!(ScriptOutput::read(wrong.as_bytes()), None, "{wrong}");
         }
     }
 
     #[test]
     fn the_last_lines_are_kept_and_none_without_end() {
-        let mut printed = Printed::default();
+        let mut printed = ScriptLog::default();
         printed.add(1, "first\n\n  \nand\tsecond");
-        let texts = |printed: &Printed| printed.lines().map(|line| line.text.clone()).collect::<Vec<_>>();
+        let texts = |printed: &ScriptLog| printed.lines().map(|line| line.text.clone()).collect::<Vec<_>>();
         assert_eq!(texts(&printed), ["first", "and second"]);
-        for number in 0..=Printed::LINES {
-            printed.add(number, &format!("{number}{}", "é".repeat(Printed::LONGEST)));
+        for number in 0..=ScriptLog::MAX_LINES {
+            printed.add(number, &format!("{number}{}", "é".repeat(ScriptLog::MAX_LINE_LEN)));
         }
         let lines: Vec<_> = printed.lines().collect();
-        assert_eq!((lines.len(), lines[0].line), (Printed::LINES, 1));
-        assert!(lines.iter().all(|line| line.text.chars().count() == Printed::LONGEST));
+        assert_eq!((lines.len(), lines[0].line), (ScriptLog::MAX_LINES, 1));
+        assert!(lines.iter().all(|line| line.text.chars().count() == ScriptLog::MAX_LINE_LEN));
     }
 }

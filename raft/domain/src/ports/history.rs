@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 /// An audit record in its flat form.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Entry {
+pub struct HistoryEntry {
     /// The record's number in the audit. A restore uses numbers again; only `hash` identifies a record.
     pub seq: u64,
     pub at: Timestamp,
@@ -29,11 +29,11 @@ pub struct Entry {
 
 /// The place of an entry in one store. Later entries have higher places.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Offset(pub u64);
+pub struct HistoryOffset(pub u64);
 
 /// Which entries are read: those that meet all of these conditions.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Selection {
+pub struct HistoryFilter {
     pub from: Timestamp,
     /// The end of the period, exclusive.
     pub until: Timestamp,
@@ -45,7 +45,7 @@ pub struct Selection {
 
 /// A user as the directory showed them at a census.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct CountedUser {
+pub struct CensusUser {
     pub subject: KeyedHash,
     pub connection: ConnectionId,
     /// The logon name, with the alias of the connection.
@@ -54,7 +54,7 @@ pub struct CountedUser {
     pub unit: Option<DistinguishedName>,
     /// The policy that serves the user.
     pub policy: Option<PolicyId>,
-    pub registration: Registration,
+    pub registration: CensusRegistration,
     pub password_expires: Option<Timestamp>,
     /// The time of the last census that found the user.
     pub seen: Timestamp,
@@ -63,7 +63,7 @@ pub struct CountedUser {
 /// Whether a user can prove who they are.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Registration {
+pub enum CensusRegistration {
     Missing,
     /// The user's profile was created under other requirements than the present ones.
     Outdated,
@@ -82,18 +82,18 @@ pub trait History: Send + Sync {
     /// the entries include the window.
     async fn read(
         &self,
-        selection: &Selection,
-        before: Option<Offset>,
+        selection: &HistoryFilter,
+        before: Option<HistoryOffset>,
         most: usize,
-    ) -> Result<Vec<(Offset, Entry)>, HistoryError>;
+    ) -> Result<Vec<(HistoryOffset, HistoryEntry)>, HistoryError>;
 
     /// Stores the users of a census. Users of earlier ones stay until their entries have expired.
-    async fn keep_users(&self, users: Vec<CountedUser>) -> Result<(), HistoryError>;
+    async fn keep_users(&self, users: Vec<CensusUser>) -> Result<(), HistoryError>;
 
     /// All users that a census has found, also those who have left since.
-    async fn users(&self) -> Result<Vec<CountedUser>, HistoryError>;
+    async fn users(&self) -> Result<Vec<CensusUser>, HistoryError>;
 
-    async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>, HistoryError>;
+    async fn user(&self, subject: KeyedHash) -> Result<Option<CensusUser>, HistoryError>;
 
     /// The time of the latest census.
     async fn counted_at(&self) -> Result<Option<Timestamp>, HistoryError>;
@@ -112,22 +112,22 @@ impl NoHistory {
 impl History for NoHistory {
     async fn read(
         &self,
-        _: &Selection,
-        _: Option<Offset>,
+        _: &HistoryFilter,
+        _: Option<HistoryOffset>,
         _: usize,
-    ) -> Result<Vec<(Offset, Entry)>, HistoryError> {
+    ) -> Result<Vec<(HistoryOffset, HistoryEntry)>, HistoryError> {
         Self::refusal()
     }
 
-    async fn keep_users(&self, _: Vec<CountedUser>) -> Result<(), HistoryError> {
+    async fn keep_users(&self, _: Vec<CensusUser>) -> Result<(), HistoryError> {
         Self::refusal()
     }
 
-    async fn users(&self) -> Result<Vec<CountedUser>, HistoryError> {
+    async fn users(&self) -> Result<Vec<CensusUser>, HistoryError> {
         Self::refusal()
     }
 
-    async fn user(&self, _: KeyedHash) -> Result<Option<CountedUser>, HistoryError> {
+    async fn user(&self, _: KeyedHash) -> Result<Option<CensusUser>, HistoryError> {
         Self::refusal()
     }
 

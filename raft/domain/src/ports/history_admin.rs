@@ -24,14 +24,14 @@ pub struct StoreStatus {
     /// The file, or the server and the database.
     pub location: String,
     /// `None` if the store cannot be read.
-    pub extent: Option<Extent>,
+    pub extent: Option<StoreExtent>,
     /// Why the store cannot be read or filled now.
     pub problem: Option<String>,
 }
 
 /// How much a store holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Extent {
+pub struct StoreExtent {
     pub entries: u64,
     pub users: u64,
     pub first: Option<RecordMark>,
@@ -67,7 +67,8 @@ pub struct ChainFinding {
 #[serde(rename_all = "kebab-case")]
 pub enum ChainFindingKind {
     /// The store began with this entry: the records before it are older than the store.
-    Begun,
+    #[serde(rename = "begun")]
+    Started,
     /// The entries before it have expired.
     Expired,
     /// The realm was restored or recovered here, and went on from an earlier record.
@@ -96,7 +97,7 @@ pub struct MoveStep {
 
 /// What a move does about entries that only the current database has.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum PresentDatabase {
+pub enum CurrentDatabase {
     /// The move fails unless it can take them along.
     Needed,
     Abandoned,
@@ -116,7 +117,7 @@ pub trait HistoryAdmin: Send + Sync {
     async fn copy_to(
         &self,
         target: Option<&HistoryDatabase>,
-        present: PresentDatabase,
+        present: CurrentDatabase,
     ) -> Result<MoveStep, HistoryError>;
 }
 
@@ -141,7 +142,7 @@ impl HistoryAdmin for NoHistory {
     async fn copy_to(
         &self,
         _: Option<&HistoryDatabase>,
-        _: PresentDatabase,
+        _: CurrentDatabase,
     ) -> Result<MoveStep, HistoryError> {
         none_here()
     }

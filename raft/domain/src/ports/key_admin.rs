@@ -9,7 +9,7 @@ use async_trait::async_trait;
 
 /// Why an operation on certificates or keys failed.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum KeyCareError {
+pub enum KeyAdminError {
     /// This node cannot use the realm key.
     #[error(transparent)]
     Vault(#[from] VaultError),
@@ -30,7 +30,7 @@ pub enum KeyCareError {
     Failed(String),
 }
 
-impl KeyCareError {
+impl KeyAdminError {
     #[must_use]
     pub fn code(&self) -> ErrorCode {
         match self {
@@ -48,12 +48,12 @@ impl KeyCareError {
 #[async_trait]
 pub trait KeyAdmin: Send + Sync {
     /// Renews this node's certificate and returns the new expiry time.
-    async fn renew_certificate(&self, actor: Actor) -> Result<Timestamp, KeyCareError>;
+    async fn renew_certificate(&self, actor: Actor) -> Result<Timestamp, KeyAdminError>;
 
     /// Starts a rotation of the realm's data key; returns the new generation. The leader completes it.
-    async fn rotate(&self, actor: Actor) -> Result<u32, KeyCareError>;
+    async fn rotate(&self, actor: Actor) -> Result<u32, KeyAdminError>;
 
     /// Removes an older data key that the realm's state no longer needs. Profiles in the directory that were
     /// last written under it become unreadable.
-    async fn retire(&self, generation: u32, actor: Actor) -> Result<(), KeyCareError>;
+    async fn retire(&self, generation: u32, actor: Actor) -> Result<(), KeyAdminError>;
 }

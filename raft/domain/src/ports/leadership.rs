@@ -1,7 +1,7 @@
 //! Leadership, for parts that act outside the cluster on behalf of a leader.
 
 use super::ReadError;
-use crate::state::State;
+use crate::state::RealmState;
 use crate::types::ids::NodeId;
 use async_trait::async_trait;
 use std::sync::Arc;
@@ -33,7 +33,7 @@ pub struct LeaderRead {
     pub term: u64,
     /// The last log index that the state holds.
     pub index: u64,
-    pub state: Arc<State>,
+    pub state: Arc<RealmState>,
 }
 
 /// Reads that only the leader can do.

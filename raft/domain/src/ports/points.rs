@@ -1,11 +1,11 @@
 //! The connection points port: the service connection points of one domain, on one domain controller.
 //!
-//! Each is written by compare-and-swap on the fence that was seen in it, as the container is (see [`Container`]).
+//! Each is written by compare-and-swap on the fence that was seen in it, as the container is (see [`StorageContainer`]).
 //!
-//! [`Container`]: super::Container
+//! [`StorageContainer`]: super::Container
 
-use super::{DirectoryError, DirectoryReason, Fence, Mark};
-use crate::ports::connection_point::{FoundPoint, Point};
+use super::{ChangeMarker, DirectoryError, DirectoryErrorKind, Fence};
+use crate::ports::connection_point::{ConnectionPoint, ExistingPoint};
 use crate::types::ids::NodeId;
 use crate::types::time::Timestamp;
 use async_trait::async_trait;
@@ -35,7 +35,7 @@ pub enum PointsError {
 
 fn hint(error: &DirectoryError) -> &'static str {
     match error.reason {
-        DirectoryReason::AccessDenied => {
+        DirectoryErrorKind::AccessDenied => {
             "; let the access account create and delete serviceConnectionPoint objects below \
              CN=One Identity,CN=System, and create that container if it is missing"
         }
@@ -47,21 +47,21 @@ fn hint(error: &DirectoryError) -> &'static str {
 #[async_trait]
 pub trait ConnectionPoints: Send + Sync {
     /// Returns a mark that changes whenever a point does.
-    async fn mark(&self) -> Result<Mark, PointsError>;
+    async fn mark(&self) -> Result<ChangeMarker, PointsError>;
 
     /// Lists all points, including those of other realms and programs.
-    async fn list(&self) -> Result<Vec<FoundPoint>, PointsError>;
+    async fn list(&self) -> Result<Vec<ExistingPoint>, PointsError>;
 
     /// Writes a point. It replaces the one that was seen, if that still has the same fence. A missing
     /// container is created.
     async fn publish(
         &self,
-        seen: Option<&FoundPoint>,
-        point: &Point,
+        seen: Option<&ExistingPoint>,
+        point: &ConnectionPoint,
         stamp: Timestamp,
         fence: Fence,
     ) -> Result<(), PointsError>;
 
     /// Removes a point. A missing one is no failure.
-    async fn remove(&self, point: &FoundPoint) -> Result<(), PointsError>;
+    async fn remove(&self, point: &ExistingPoint) -> Result<(), PointsError>;
 }

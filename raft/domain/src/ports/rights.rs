@@ -7,7 +7,7 @@ use std::fmt;
 
 /// The objects on which to check the rights.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct RightsAsked {
+pub struct RightsQuery {
     /// Check users below these containers.
     pub below: Vec<DistinguishedName>,
     /// Check these individual users.
@@ -25,7 +25,7 @@ pub struct RightsAsked {
 /// One thing that the access account has to be able to do.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Right {
+pub enum AccessRight {
     /// Read a user's attributes.
     ReadUser,
     /// Read this attribute of a user. Without the right the directory reports it as missing.
@@ -57,7 +57,7 @@ pub enum Right {
     ReadPasswordPolicy,
 }
 
-impl fmt::Display for Right {
+impl fmt::Display for AccessRight {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::ReadUser => f.write_str("read users"),
@@ -92,7 +92,7 @@ pub enum RightStatus {
 /// The result for one right on one object.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RightCheck {
-    pub right: Right,
+    pub right: AccessRight,
     pub at: DistinguishedName,
     /// Whether the account has the right. A right on users must hold for every user that was checked.
     pub standing: RightStatus,

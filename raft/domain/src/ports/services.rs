@@ -10,19 +10,19 @@ use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 #[async_trait]
-pub trait Services: Send + Sync {
+pub trait ExternalServices: Send + Sync {
     /// Sends one request on a new connection. A redirect is returned, not followed.
     async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError>;
 
     /// Opens a socket that exchanges datagrams with this server only.
-    async fn udp(&self, server: &HostPort) -> Result<Box<dyn Datagrams>, ServiceError>;
+    async fn udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError>;
 }
 
 #[async_trait]
-pub trait Datagrams: Send {
+pub trait DatagramSocket: Send {
     async fn send(&mut self, datagram: &[u8]) -> Result<(), ServiceError>;
 
-    /// The next datagram, or [`ServiceError::Late`].
+    /// The next datagram, or [`ServiceError::Timeout`].
     async fn receive(&mut self, within: Span) -> Result<Vec<u8>, ServiceError>;
 }
 
@@ -40,12 +40,12 @@ pub struct HttpRequest {
 
 pub struct HttpResponse {
     pub status: u16,
-    /// At most [`HttpResponse::LARGEST`] bytes.
+    /// At most [`HttpResponse::MAX_BODY_BYTES`] bytes.
     pub body: Zeroizing<Vec<u8>>,
 }
 
 impl HttpResponse {
-    pub const LARGEST: usize = 256 * 1024;
+    pub const MAX_BODY_BYTES: usize = 256 * 1024;
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
@@ -58,7 +58,8 @@ pub enum ServiceError {
     Untrusted(String),
     /// The request may have arrived.
     #[error("it did not answer in time")]
-    Late,
+    #[serde(rename = "Late")]
+    Timeout,
     /// The request may have arrived.
     #[error("its answer cannot be read: {0}")]
     Broken(String),

@@ -2,7 +2,7 @@
 
 use super::MembershipError;
 use crate::state::audit::Actor;
-use crate::state::instance::Role;
+use crate::state::instance::NodeRole;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::NodeId;
 use async_trait::async_trait;
@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 /// What a node's program supports.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case", tag = "answer")]
-pub enum Support {
+pub enum LevelSupport {
     /// The node reported its level.
     Known {
         /// The highest level.
@@ -23,7 +23,7 @@ pub enum Support {
     Silent,
 }
 
-impl Support {
+impl LevelSupport {
     /// Whether it is known to support a level.
     #[must_use]
     pub fn reaches(&self, wanted: FeatureLevel) -> bool {
@@ -39,8 +39,8 @@ impl Support {
 pub struct NodeSupport {
     pub node: NodeId,
     pub name: String,
-    pub role: Role,
-    pub supports: Support,
+    pub role: NodeRole,
+    pub supports: LevelSupport,
 }
 
 /// The state of an upgrade. Serialised, this is `passquorum upgrade status --json`.
@@ -68,10 +68,10 @@ impl UpgradeStatus {
         let short = self.nodes.iter().filter(|node| !node.supports.reaches(next));
         short
             .map(|NodeSupport { node, name, supports, .. }| match supports {
-                Support::Silent => {
+                LevelSupport::Silent => {
                     format!("node {node} ({name}) does not answer; start it with the new program, or remove it")
                 }
-                Support::Known { level, version } => format!(
+                LevelSupport::Known { level, version } => format!(
                     "node {node} ({name}) runs passquorum {version}, which supports feature level {level} at most; \
                      start it with the new program, or remove it"
                 ),
@@ -82,7 +82,7 @@ impl UpgradeStatus {
 
 /// Operations on the feature level. May be called on any voter.
 #[async_trait]
-pub trait Upgrades: Send + Sync {
+pub trait UpgradeAdmin: Send + Sync {
     /// Queries the feature level that each node's program supports.
     async fn upgrade_status(&self) -> Result<UpgradeStatus, MembershipError>;
 
@@ -95,19 +95,19 @@ pub trait Upgrades: Send + Sync {
 mod tests {
     use super::*;
 
-    fn node(number: u64, supports: Support) -> NodeSupport {
-        NodeSupport { node: NodeId(number), name: format!("n{number}"), role: Role::Voter, supports }
+    fn node(number: u64, supports: LevelSupport) -> NodeSupport {
+        NodeSupport { node: NodeId(number), name: format!("n{number}"), role: NodeRole::Voter, supports }
     }
 
-    fn known(level: FeatureLevel) -> Support {
-        Support::Known { level, version: "1.2.3".into() }
+    fn known(level: FeatureLevel) -> LevelSupport {
+        LevelSupport::Known { level, version: "1.2.3".into() }
     }
 
     #[test]
     fn each_node_that_is_not_known_to_support_the_next_level_stands_in_the_way() {
         let nodes = vec![
             node(1, known(FeatureLevel::CURRENT)),
-            node(2, Support::Silent),
+            node(2, LevelSupport::Silent),
             node(3, known(FeatureLevel::SIXTH)),
         ];
         let mut status =

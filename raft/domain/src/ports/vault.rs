@@ -1,7 +1,7 @@
 //! What can be done with the realm key without seeing it: sealing, opening and hashing.
 
 use crate::types::ids::KeyedHash;
-use crate::types::sealed::{Purpose, Sealed};
+use crate::types::sealed::{KeyPurpose, Sealed};
 use zeroize::Zeroizing;
 
 /// The realm key is not on this node, or the sealed value is not valid.
@@ -17,14 +17,14 @@ pub enum VaultError {
 
 /// The realm key's uses. The context binds a sealed value to its place.
 pub trait Vault: Send + Sync {
-    fn seal(&self, purpose: Purpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError>;
+    fn seal(&self, purpose: KeyPurpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError>;
 
     fn open(
         &self,
-        purpose: Purpose,
+        purpose: KeyPurpose,
         context: &[u8],
         sealed: &Sealed,
     ) -> Result<Zeroizing<Vec<u8>>, VaultError>;
 
-    fn keyed_hash(&self, purpose: Purpose, data: &[u8]) -> Result<KeyedHash, VaultError>;
+    fn keyed_hash(&self, purpose: KeyPurpose, data: &[u8]) -> Result<KeyedHash, VaultError>;
 }

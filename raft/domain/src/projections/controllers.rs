@@ -1,8 +1,8 @@
 //! The domain controllers as the Admin site, `status` and the API show them, and their problems with remedies.
 
 use super::findings::{Finding, Severity};
-use crate::state::State;
-use crate::state::controllers::{ControllerStatus, DomainStatus, Enforcement};
+use crate::state::RealmState;
+use crate::state::controllers::{ControllerStatus, DomainStatus, EnforcementStatus};
 use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -16,7 +16,7 @@ pub struct DomainControllers {
 impl DomainControllers {
     /// The domains that the leader has looked at.
     #[must_use]
-    pub fn of(state: &State) -> Vec<Self> {
+    pub fn of(state: &RealmState) -> Vec<Self> {
         let named = |(connection, status): (_, &DomainStatus)| {
             let domain = state.config()?.connection(connection)?.alias.clone();
             Some(Self { domain, status: status.clone() })
@@ -36,20 +36,20 @@ impl DomainControllers {
 fn of_controller(controller: &ControllerStatus) -> impl Iterator<Item = Finding> {
     let ControllerStatus { name, enforcement, agent_runs, problems } = controller;
     let advice = match enforcement {
-        Enforcement::Enforces => None,
-        Enforcement::RefusesEverything => Some((
+        EnforcementStatus::Enforces => None,
+        EnforcementStatus::RefusesEverything => Some((
             Severity::Bad,
             "Run passquorum-agent status there. Its rules are unusable and it fails closed, or Samba's check password script names a missing program.",
         )),
-        Enforcement::DoesNotEnforce => Some((
+        EnforcementStatus::DoesNotEnforce => Some((
             Severity::Warning,
             "Users can set any password there. Install the agent and the filter as docs/controllers.md says, or run passquorum-agent status there.",
         )),
-        Enforcement::OldRules => Some((
+        EnforcementStatus::OldRules => Some((
             Severity::Warning,
             "After a change this lasts until the domain has replicated it. If it lasts longer, run passquorum-agent status there.",
         )),
-        Enforcement::NotProved => Some((
+        EnforcementStatus::NotProved => Some((
             Severity::Note,
             "Its agent reports the current rules. Try a password that they refuse there by hand.",
         )),
@@ -57,7 +57,7 @@ fn of_controller(controller: &ControllerStatus) -> impl Iterator<Item = Finding>
     let state = advice.map(|(severity, remedy)| {
         Finding::new(severity, format!("The domain controller {name} {enforcement}."), remedy)
     });
-    let agent = (!agent_runs && *enforcement != Enforcement::DoesNotEnforce).then(|| {
+    let agent = (!agent_runs && *enforcement != EnforcementStatus::DoesNotEnforce).then(|| {
         let what = format!(
             "The agent on {name} does not run, so changes of rules and groups do not reach that controller."
         );

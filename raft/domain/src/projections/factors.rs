@@ -1,12 +1,12 @@
 //! Outside services that prove less than they should or may fail, and their remedies.
 
 use super::findings::{Finding, Severity};
-use crate::config::factors::{Issuer, Provider};
-use crate::state::State;
+use crate::config::factors::{MessageProvider, OidcIssuer};
+use crate::state::RealmState;
 use crate::types::address::HostPort;
 
 #[must_use]
-pub fn findings(state: &State) -> Vec<Finding> {
+pub fn findings(state: &RealmState) -> Vec<Finding> {
     let issuers = state.config().into_iter().flat_map(|config| config.unassured_issuers());
     let providers = state.config().into_iter().flat_map(|config| &config.general.factors.providers);
     let notes = issuers.map(unassured).chain(providers.filter_map(outdated));
@@ -15,7 +15,7 @@ pub fn findings(state: &State) -> Vec<Finding> {
 
 /// A note, so that an upgrade changes no exit code.
 #[must_use]
-pub fn outdated(provider: &Provider) -> Option<Finding> {
+pub fn outdated(provider: &MessageProvider) -> Option<Finding> {
     Some(Finding::new(
         Severity::Note,
         format!("The provider {} {}.", provider.name, provider.known_problem()?),
@@ -36,7 +36,7 @@ fn failing_open(server: &HostPort) -> Finding {
 
 /// A note, so that an upgrade changes no exit code.
 #[must_use]
-pub fn unassured(issuer: &Issuer) -> Finding {
+pub fn unassured(issuer: &OidcIssuer) -> Finding {
     Finding::new(
         Severity::Note,
         format!(

@@ -4,40 +4,40 @@
 //! Everything follows from a [`ClusterStatus`]; nothing is queried here.
 
 use crate::ports::{ClusterStatus, MemberRole, MemberStatus};
-use crate::state::instance::Role;
+use crate::state::instance::NodeRole;
 use crate::types::error_code::ErrorCode;
 use crate::types::feature_level::FeatureLevel;
 use serde::{Deserialize, Serialize};
 
 /// A member counts as behind once it lacks this many of the leader's entries.
-pub const BEHIND: u64 = 100;
+pub const LAG_THRESHOLD: u64 = 100;
 
 /// The health of a member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum MemberStanding {
+pub enum MemberHealth {
     /// It leads, with a majority behind it.
-    Leads,
+    Leader,
     /// It leads, but is not known to have a majority.
-    Forsaken,
+    LeaderWithoutQuorum,
     /// It has nearly all of the leader's log.
-    KeepsUp,
+    InSync,
     /// It lacks this many entries.
-    Behind(u64),
+    Lagging(u64),
     /// It did not answer the last query.
-    Silent,
+    Unresponsive,
     /// Nothing is known of it yet.
     Unknown,
 }
 
-impl MemberStanding {
+impl MemberHealth {
     #[must_use]
     pub fn of(member: &MemberStatus, status: &ClusterStatus) -> Self {
         match (member.answers, member.lag) {
-            (Some(false), _) => Self::Silent,
-            _ if member.leader && status.quorum => Self::Leads,
-            _ if member.leader => Self::Forsaken,
-            (_, Some(lag)) if lag >= BEHIND => Self::Behind(lag),
-            (_, Some(_)) => Self::KeepsUp,
+            (Some(false), _) => Self::Unresponsive,
+            _ if member.leader && status.quorum => Self::Leader,
+            _ if member.leader => Self::LeaderWithoutQuorum,
+            (_, Some(lag)) if lag >= LAG_THRESHOLD => Self::Lagging(lag),
+            (_, Some(_)) => Self::InSync,
             (_, None) => Self::Unknown,
         }
     }
@@ -46,11 +46,11 @@ impl MemberStanding {
     #[must_use]
     pub fn as_str(self) -> &'static str {
         match self {
-            Self::Leads => "leads",
-            Self::Forsaken => "no majority",
-            Self::KeepsUp => "keeps up",
-            Self::Behind(_) => "behind",
-            Self::Silent => "does not answer",
+            Self::Leader => "leads",
+            Self::LeaderWithoutQuorum => "no majority",
+            Self::InSync => "keeps up",
+            Self::Lagging(_) => "behind",
+            Self::Unresponsive => "does not answer",
             Self::Unknown => "not known",
         }
     }
@@ -91,7 +91,7 @@ pub fn has_shared_names(status: &ClusterStatus) -> bool {
 }
 
 /// What to do while no majority runs.
-const WITHOUT_MAJORITY: &str = "Start the nodes that do not answer, or repair the network between them. Only when the disks of a majority are lost \
+const NO_QUORUM_REMEDY: &str = "Start the nodes that do not answer, or repair the network between them. Only when the disks of a majority are lost \
      for good: stop the nodes that are left, and run passquorum recover on one of them, as ops/runbooks/lose-quorum.md says.";
 
 /// All problems, the worst first.
@@ -103,7 +103,7 @@ pub fn findings(status: &ClusterStatus) -> Vec<Finding> {
             None => "No leader is known, so changes and password resets are not possible.",
             Some(_) => "The leader has no majority, so changes and password resets are not possible.",
         };
-        found.push(Finding::new(Severity::Bad, what, WITHOUT_MAJORITY));
+        found.push(Finding::new(Severity::Bad, what, NO_QUORUM_REMEDY));
     }
     if !status.clock_fit {
         let seconds = status.clock_ahead_ms.unwrap_or(0) / 1000;
@@ -130,8 +130,8 @@ pub fn findings(status: &ClusterStatus) -> Vec<Finding> {
 fn of_member(member: &MemberStatus, status: &ClusterStatus) -> Option<Finding> {
     let named = format!("{} (node {})", member.name, member.id);
     let warn = |what, remedy: String| Some(Finding::new(Severity::Warning, what, remedy));
-    match MemberStanding::of(member, status) {
-        MemberStanding::Silent | MemberStanding::Unknown if status.quorum && has_not_come(member) => warn(
+    match MemberHealth::of(member, status) {
+        MemberHealth::Unresponsive | MemberHealth::Unknown if status.quorum && has_not_come(member) => warn(
             format!("{named} has joined, but the leader has not reached it yet."),
             format!(
                 "Start it on its host. If it runs there, read its log, and check that the voters can reach it at {}: it may listen on \
@@ -140,31 +140,31 @@ fn of_member(member: &MemberStatus, status: &ClusterStatus) -> Option<Finding> {
             ),
         ),
         // Only a majority can put another node in its place.
-        MemberStanding::Silent if !status.quorum => {
+        MemberHealth::Unresponsive if !status.quorum => {
             warn(format!("{named} does not answer."), "Start it, or check its network connection.".to_owned())
         }
-        MemberStanding::Silent => warn(
+        MemberHealth::Unresponsive => warn(
             format!("{named} does not answer."),
             format!(
                 "Start it, or check its network connection. If its host is lost for good: passquorum replace {}",
                 member.id
             ),
         ),
-        MemberStanding::Behind(lag) => warn(
+        MemberHealth::Lagging(lag) => warn(
             format!("{named} is {lag} entries behind."),
             "It catches up by itself. If the number grows, look at its disk, its network and its log."
                 .to_owned(),
         ),
         // This happens just after a change of leader, for example.
-        MemberStanding::Unknown if status.quorum => Some(Finding::new(
+        MemberHealth::Unknown if status.quorum => Some(Finding::new(
             Severity::Note,
             format!("The state of {named} is not known yet."),
             "Look again in a few seconds.",
         )),
-        MemberStanding::Leads
-        | MemberStanding::Forsaken
-        | MemberStanding::KeepsUp
-        | MemberStanding::Unknown => None,
+        MemberHealth::Leader
+        | MemberHealth::LeaderWithoutQuorum
+        | MemberHealth::InSync
+        | MemberHealth::Unknown => None,
     }
 }
 
@@ -192,8 +192,9 @@ fn spare_voters(status: &ClusterStatus) -> Option<Finding> {
         even if even % 2 == 0 => format!("{even} voters tolerate no more failures than {} voters.", even - 1),
         _ => return None,
     };
-    let is_to_vote =
-        |member: &&MemberStatus| member.role == MemberRole::Learner && member.joined_as == Some(Role::Voter);
+    let is_to_vote = |member: &&MemberStatus| {
+        member.role == MemberRole::Learner && member.joined_as == Some(NodeRole::Voter)
+    };
     let coming = status.members.iter().filter(is_to_vote).count();
     let remedy = match count + coming {
         1 => "Let two more nodes join: passquorum token create --role voter",
@@ -214,7 +215,7 @@ mod tests {
             id: NodeId(id),
             name: format!("n{id}"),
             role: MemberRole::Voter,
-            joined_as: Some(Role::Voter),
+            joined_as: Some(NodeRole::Voter),
             cluster_address: format!("n{id}.corp.example:7400"),
             leader: id == 1,
             site_url: String::new(),
@@ -309,7 +310,7 @@ mod tests {
     #[test]
     fn what_stops_the_realm_comes_first() {
         let mut status = status(3);
-        (status.quorum, status.clock_fit, status.members[1].lag) = (false, false, Some(BEHIND));
+        (status.quorum, status.clock_fit, status.members[1].lag) = (false, false, Some(LAG_THRESHOLD));
         let found = found(&status);
         let bad: Vec<_> = found.iter().map(|(severity, _)| *severity).collect();
         assert_eq!(bad, [Severity::Bad, Severity::Bad, Severity::Warning]);

@@ -10,18 +10,18 @@ use crate::policy::ManagementPolicy;
 use crate::policy::methods::ListedMethod;
 use crate::policy::profile::RequirementsDigest;
 use crate::policy::scope::UserScope;
-use crate::state::State;
-use crate::state::instance::{Instance, Role};
+use crate::state::RealmState;
+use crate::state::instance::{Instance, NodeRole};
 use crate::types::blob::Blob;
 use crate::types::ids::{NodeId, PolicyId, RealmId, Revision};
 use serde::{Deserialize, Serialize};
 
 /// The version of the document format. Readers ignore what they do not know.
-const FORMAT: u32 = 1;
+const FORMAT_VERSION: u32 = 1;
 
 /// The published document.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Projection {
+pub struct MirrorDocument {
     /// The version of the document format.
     pub format: u32,
     pub realm: RealmId,
@@ -40,7 +40,7 @@ pub struct Projection {
 pub struct ServingNode {
     pub id: NodeId,
     pub name: String,
-    pub role: Role,
+    pub role: NodeRole,
     /// Where browsers reach it.
     pub site_url: String,
 }
@@ -75,10 +75,10 @@ pub struct ServedDomain {
     pub profile_attributes: Vec<String>,
 }
 
-impl Projection {
+impl MirrorDocument {
     /// What a leader publishes of a state; `None` before there is a realm.
     #[must_use]
-    pub fn of(state: &State, leader: NodeId) -> Option<Self> {
+    pub fn of(state: &RealmState, leader: NodeId) -> Option<Self> {
         let realm = state.realm()?;
         let config = state.config()?;
         let domain = |scope: &UserScope| ServedDomain {
@@ -110,7 +110,7 @@ impl Projection {
             site_url: instance.site_url.clone(),
         };
         Some(Self {
-            format: FORMAT,
+            format: FORMAT_VERSION,
             realm: realm.id,
             revision: config.revision,
             leader,
@@ -133,7 +133,7 @@ fn profile_attributes(connection: &DomainConnection) -> Vec<String> {
 }
 
 /// Above this size in bytes, operators are advised to shrink the document.
-const LARGE: usize = 64 * 1024;
+const SIZE_WARNING_BYTES: usize = 64 * 1024;
 
 /// How large one part of the document is.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -142,7 +142,7 @@ pub struct SectionSize {
     pub bytes: usize,
 }
 
-impl Projection {
+impl MirrorDocument {
     /// How large each part of the document is: the nodes, the scope of each policy, and the rest.
     #[must_use]
     pub fn sizes(&self) -> Vec<SectionSize> {
@@ -165,7 +165,7 @@ impl Projection {
 #[must_use]
 pub fn advice(sizes: &[SectionSize]) -> Option<String> {
     let whole: usize = sizes.iter().map(|size| size.bytes).sum();
-    let largest = sizes.iter().max_by_key(|size| size.bytes).filter(|_| whole > LARGE)?;
+    let largest = sizes.iter().max_by_key(|size| size.bytes).filter(|_| whole > SIZE_WARNING_BYTES)?;
     Some(format!(
         "{} KiB are replicated to every domain controller at each change; most of it, {} KiB, is {}: name a few groups \
          that hold the others instead of many groups and OUs",
@@ -177,8 +177,8 @@ pub fn advice(sizes: &[SectionSize]) -> Option<String> {
 
 /// Whether both states are certain to give the same projection. This must be cheap: it runs after every applied batch.
 #[must_use]
-pub fn shows_the_same(one: &State, other: &State) -> bool {
-    let revision = |state: &State| state.config().map(|config| config.revision);
+pub fn shows_the_same(one: &RealmState, other: &RealmState) -> bool {
+    let revision = |state: &RealmState| state.config().map(|config| config.revision);
     one.level() == other.level()
         && revision(one) == revision(other)
         && one.offline().offered() == other.offline().offered()
@@ -215,8 +215,8 @@ mod tests {
             scope: vec![scope(groups)],
             requirements: None,
         };
-        let mut shown = Projection {
-            format: FORMAT,
+        let mut shown = MirrorDocument {
+            format: FORMAT_VERSION,
             realm: RealmId(uuid::Uuid::nil()),
             revision: Revision(1),
             leader: NodeId(1),

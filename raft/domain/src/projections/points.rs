@@ -6,27 +6,27 @@
 //! LDAP.
 
 use crate::directory::DistinguishedName;
-use crate::ports::connection_point::{FoundPoint, Owner, Point};
+use crate::ports::connection_point::{ConnectionPoint, ExistingPoint, PointOwner};
 use crate::ports::{Fence, PointsError};
-use crate::state::State;
+use crate::state::RealmState;
 use crate::state::instance::Instance;
 use crate::types::ids::{NodeId, RealmId};
 use crate::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 
 /// The age at which a time stamp is refreshed.
-pub const REFRESH: Span = Span::hours(1);
+pub const REFRESH_INTERVAL: Span = Span::hours(1);
 /// Clients ignore older points: no node keeps them up to date.
-pub const FRESH_FOR: Span = Span::hours(24);
+pub const MAX_POINT_AGE: Span = Span::hours(24);
 /// How far a time stamp may be ahead of this node's clock, since leaders' clocks differ.
-const AHEAD: Span = Span::minutes(10);
+const MAX_CLOCK_SKEW: Span = Span::minutes(10);
 
 /// The points that should exist: one for each active node, in order. Empty before there is a realm.
 #[must_use]
-pub fn wanted(state: &State) -> Vec<Point> {
+pub fn wanted(state: &RealmState) -> Vec<ConnectionPoint> {
     let Some(realm) = state.realm() else { return Vec::new() };
     let active = state.instances().filter(|instance| instance.is_active());
-    active.map(|instance| Point::of(realm.id, instance, state.offline_offer())).collect()
+    active.map(|instance| ConnectionPoint::of(realm.id, instance, state.offline_offer())).collect()
 }
 
 /// A point as operators are shown it. Serialised, this is a row of `passquorum directory points list --json`.
@@ -35,7 +35,7 @@ pub struct ListedPoint {
     /// The alias of the domain connection.
     pub domain: String,
     pub dn: DistinguishedName,
-    pub owner: Owner,
+    pub owner: PointOwner,
     /// The sites that it names.
     pub urls: Vec<String>,
     /// The time stamp as written in the directory.
@@ -44,13 +44,13 @@ pub struct ListedPoint {
     pub age: Option<u64>,
     /// The program's version.
     pub version: Option<String>,
-    pub verdict: Verdict,
+    pub verdict: PointStatus,
 }
 
 /// What a point means for operators.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Verdict {
+pub enum PointStatus {
     /// This realm keeps the point up to date.
     Kept,
     /// The point belongs to this realm but was not refreshed, so clients ignore it.
@@ -66,17 +66,17 @@ pub enum Verdict {
 impl ListedPoint {
     /// A point that was found, judged by a state and the current time.
     #[must_use]
-    pub fn of(domain: &str, found: &FoundPoint, state: &State, now: Timestamp) -> Self {
-        let owner = state.realm().map_or(Owner::Foreign, |realm| found.owner(realm.id));
+    pub fn of(domain: &str, found: &ExistingPoint, state: &RealmState, now: Timestamp) -> Self {
+        let owner = state.realm().map_or(PointOwner::Foreign, |realm| found.owner(realm.id));
         let age = found.stamp().map(|stamp| now.since(stamp));
-        let fresh = age.is_some_and(|age| age < FRESH_FOR);
+        let fresh = age.is_some_and(|age| age < MAX_POINT_AGE);
         let active = |node| state.instance(node).is_some_and(Instance::is_active);
         let verdict = match owner {
-            Owner::Node { node } if !active(node) => Verdict::Left,
-            Owner::Node { .. } if fresh => Verdict::Kept,
-            Owner::Node { .. } => Verdict::Stale,
-            Owner::OtherRealm { .. } | Owner::Foreign if fresh => Verdict::ForeignFresh,
-            Owner::OtherRealm { .. } | Owner::Foreign => Verdict::ForeignStale,
+            PointOwner::Node { node } if !active(node) => PointStatus::Left,
+            PointOwner::Node { .. } if fresh => PointStatus::Kept,
+            PointOwner::Node { .. } => PointStatus::Stale,
+            PointOwner::OtherRealm { .. } | PointOwner::Foreign if fresh => PointStatus::ForeignFresh,
+            PointOwner::OtherRealm { .. } | PointOwner::Foreign => PointStatus::ForeignStale,
         };
         Self {
             domain: domain.to_owned(),
@@ -91,7 +91,7 @@ impl ListedPoint {
     }
 }
 
-impl Verdict {
+impl PointStatus {
     /// A description with advice for the operator.
     #[must_use]
     pub fn words(self) -> &'static str {
@@ -111,17 +111,17 @@ impl Verdict {
 
 /// One step of a [`plan`].
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Step<'a> {
+pub enum PointAction<'a> {
     /// Write a point, as a new one or in place of the one that was seen.
     Publish {
         /// The point now in the directory.
-        seen: Option<&'a FoundPoint>,
+        seen: Option<&'a ExistingPoint>,
         /// The point to write.
-        point: Point,
+        point: ConnectionPoint,
         stamp: Timestamp,
     },
     /// Remove the point of a node that no longer serves.
-    Withdraw(&'a FoundPoint),
+    Withdraw(&'a ExistingPoint),
     /// Skip the node: its URL is too long for a keyword.
     GiveUp(NodeId),
 }
@@ -133,32 +133,33 @@ pub enum Step<'a> {
 /// [`PointsError::Stale`] if a newer leader has written any of them.
 pub fn plan<'a>(
     realm: RealmId,
-    wanted: Vec<Point>,
-    found: &'a [FoundPoint],
+    wanted: Vec<ConnectionPoint>,
+    found: &'a [ExistingPoint],
     own: Fence,
     now: Timestamp,
-) -> Result<Vec<Step<'a>>, PointsError> {
-    let ours = |point: &&FoundPoint| point.is_of_a_node_of(realm);
+) -> Result<Vec<PointAction<'a>>, PointsError> {
+    let ours = |point: &&ExistingPoint| point.is_of_a_node_of(realm);
     if let Some(newer) = found.iter().filter(ours).filter_map(|point| point.fence).find(|fence| *fence > own)
     {
         return Err(PointsError::Stale { found: newer, own });
     }
     let is_wanted = |node| wanted.iter().any(|point| point.node == node);
-    let left =
-        found.iter().filter(|point| matches!(point.owner(realm), Owner::Node { node } if !is_wanted(node)));
-    let mut steps: Vec<_> = left.map(Step::Withdraw).collect();
+    let left = found
+        .iter()
+        .filter(|point| matches!(point.owner(realm), PointOwner::Node { node } if !is_wanted(node)));
+    let mut steps: Vec<_> = left.map(PointAction::Withdraw).collect();
     for point in wanted {
-        let seen = found.iter().find(|found| found.owner(realm) == Owner::Node { node: point.node });
-        let stamp = seen.and_then(FoundPoint::stamp).filter(|stamp| *stamp <= now.plus(AHEAD));
+        let seen = found.iter().find(|found| found.owner(realm) == PointOwner::Node { node: point.node });
+        let stamp = seen.and_then(ExistingPoint::stamp).filter(|stamp| *stamp <= now.plus(MAX_CLOCK_SKEW));
         let is_true = seen
             .is_some_and(|seen| seen.fence.is_some_and(|fence| fence.term == own.term) && seen.shows(&point));
-        if !is_true || stamp.is_none_or(|stamp| now.since(stamp) >= REFRESH) {
+        if !is_true || stamp.is_none_or(|stamp| now.since(stamp) >= REFRESH_INTERVAL) {
             if point.is_too_long() {
-                steps.push(Step::GiveUp(point.node));
+                steps.push(PointAction::GiveUp(point.node));
                 continue;
             }
             let stamp = stamp.map_or(now, |stamp| stamp.max(now));
-            steps.push(Step::Publish { seen, point, stamp });
+            steps.push(PointAction::Publish { seen, point, stamp });
         }
     }
     Ok(steps)

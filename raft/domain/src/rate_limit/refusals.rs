@@ -7,11 +7,11 @@ use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// The shortest time between two log lines about one limit.
-const TELL: Span = Span::seconds(60);
+const LOG_INTERVAL: Span = Span::seconds(60);
 
 /// What is limited.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Limit {
+pub enum LimitKind {
     /// Commands that wait for the next entry of the log.
     Proposals,
     /// Readers that wait for the next round.
@@ -32,7 +32,7 @@ pub enum Limit {
     Gateway,
 }
 
-impl Limit {
+impl LimitKind {
     pub const ALL: [Self; 9] = [
         Self::Proposals,
         Self::Reads,
@@ -62,26 +62,26 @@ impl Limit {
     }
 }
 
-impl fmt::Display for Limit {
+impl fmt::Display for LimitKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())
     }
 }
 
 /// Counts refusals of one node.
-pub struct Refusals {
+pub struct RefusalCounters {
     clock: Arc<dyn Clock>,
-    tallies: Mutex<BTreeMap<Limit, Tally>>,
+    tallies: Mutex<BTreeMap<LimitKind, RefusalCount>>,
 }
 
 #[derive(Default)]
-struct Tally {
+struct RefusalCount {
     count: u64,
     told: u64,
     told_at: Option<Timestamp>,
 }
 
-impl Refusals {
+impl RefusalCounters {
     #[must_use]
     pub fn new(clock: Arc<dyn Clock>) -> Arc<Self> {
         Arc::new(Self { clock, tallies: Mutex::default() })
@@ -89,12 +89,12 @@ impl Refusals {
 
     /// Counts a refusal. When it is time for a log line, returns how many there were since the last one.
     #[must_use]
-    pub fn note(&self, limit: Limit) -> Option<u64> {
+    pub fn note(&self, limit: LimitKind) -> Option<u64> {
         let now = self.clock.now();
         let mut tallies = self.tallies();
         let tally = tallies.entry(limit).or_default();
         tally.count += 1;
-        if tally.told_at.is_some_and(|told_at| now >= told_at && now < told_at.plus(TELL)) {
+        if tally.told_at.is_some_and(|told_at| now >= told_at && now < told_at.plus(LOG_INTERVAL)) {
             return None;
         }
         tally.told_at = Some(now);
@@ -103,18 +103,18 @@ impl Refusals {
 
     /// The total number of refusals by this limit.
     #[must_use]
-    pub fn count(&self, limit: Limit) -> u64 {
+    pub fn count(&self, limit: LimitKind) -> u64 {
         self.tallies().get(&limit).map_or(0, |tally| tally.count)
     }
 
-    fn tallies(&self) -> MutexGuard<'_, BTreeMap<Limit, Tally>> {
+    fn tallies(&self) -> MutexGuard<'_, BTreeMap<LimitKind, RefusalCount>> {
         self.tallies.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-impl fmt::Debug for Refusals {
+impl fmt::Debug for RefusalCounters {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_map().entries(Limit::ALL.map(|limit| (limit, self.count(limit)))).finish()
+        f.debug_map().entries(LimitKind::ALL.map(|limit| (limit, self.count(limit)))).finish()
     }
 }
 
@@ -136,20 +136,20 @@ mod tests {
     #[test]
     fn the_log_is_told_of_the_first_and_then_once_a_minute_how_many_there_were() {
         let clock = Arc::new(Hand::default());
-        let refusals = Refusals::new(Arc::clone(&clock) as _);
-        assert_eq!(refusals.note(Limit::Reads), Some(1));
-        assert_eq!(refusals.note(Limit::Reads), None);
-        assert_eq!(refusals.note(Limit::Proposals), Some(1), "each limit is told of by itself");
-        clock.0.store(TELL.0, Ordering::Relaxed);
-        assert_eq!(refusals.note(Limit::Reads), Some(2));
+        let refusals = RefusalCounters::new(Arc::clone(&clock) as _);
+        assert_eq!(refusals.note(LimitKind::Reads), Some(1));
+        assert_eq!(refusals.note(LimitKind::Reads), None);
+        assert_eq!(refusals.note(LimitKind::Proposals), Some(1), "each limit is told of by itself");
+        clock.0.store(LOG_INTERVAL.0, Ordering::Relaxed);
+        assert_eq!(refusals.note(LimitKind::Reads), Some(2));
         clock.0.store(0, Ordering::Relaxed);
-        assert_eq!(refusals.note(Limit::Reads), Some(1), "a clock that was set back silences nothing");
-        assert_eq!((refusals.count(Limit::Reads), refusals.count(Limit::WrongTokens)), (4, 0));
+        assert_eq!(refusals.note(LimitKind::Reads), Some(1), "a clock that was set back silences nothing");
+        assert_eq!((refusals.count(LimitKind::Reads), refusals.count(LimitKind::WrongTokens)), (4, 0));
     }
 
     #[test]
     fn every_limit_has_a_name_of_its_own() {
-        let names: BTreeSet<_> = Limit::ALL.iter().map(|limit| limit.as_str()).collect();
-        assert_eq!(names.len(), Limit::ALL.len());
+        let names: BTreeSet<_> = LimitKind::ALL.iter().map(|limit| limit.as_str()).collect();
+        assert_eq!(names.len(), LimitKind::ALL.len());
     }
 }

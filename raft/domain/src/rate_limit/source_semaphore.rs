@@ -1,19 +1,19 @@
 //! Limits concurrent use per source. Only sources that hold a slot are remembered.
 
-use super::Source;
+use super::NetworkSource;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// A fixed number of slots for each source.
 #[derive(Debug)]
-pub struct SourceSemaphore<S: Ord = Source> {
+pub struct SourceSemaphore<S: Ord = NetworkSource> {
     most: usize,
     held: Mutex<BTreeMap<S, usize>>,
 }
 
 /// A slot, released on drop.
 #[derive(Debug)]
-pub struct Permit<S: Ord = Source> {
+pub struct SourcePermit<S: Ord = NetworkSource> {
     places: Arc<SourceSemaphore<S>>,
     source: S,
 }
@@ -27,7 +27,7 @@ impl<S: Ord + Copy> SourceSemaphore<S> {
 
     /// Takes a slot; `None` if the source has reached its limit.
     #[must_use]
-    pub fn take(self: &Arc<Self>, source: S) -> Option<Permit<S>> {
+    pub fn take(self: &Arc<Self>, source: S) -> Option<SourcePermit<S>> {
         let mut held = self.held();
         let count = held.get(&source).copied().unwrap_or(0);
         if count >= self.most {
@@ -35,7 +35,7 @@ impl<S: Ord + Copy> SourceSemaphore<S> {
         }
         held.insert(source, count + 1);
         drop(held);
-        Some(Permit { places: Arc::clone(self), source })
+        Some(SourcePermit { places: Arc::clone(self), source })
     }
 
     fn held(&self) -> MutexGuard<'_, BTreeMap<S, usize>> {
@@ -43,7 +43,7 @@ impl<S: Ord + Copy> SourceSemaphore<S> {
     }
 }
 
-impl<S: Ord> Drop for Permit<S> {
+impl<S: Ord> Drop for SourcePermit<S> {
     fn drop(&mut self) {
         let mut held = self.places.held.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(count) = held.get_mut(&self.source) {
@@ -60,7 +60,7 @@ mod tests {
     use super::*;
     use std::net::IpAddr;
 
-    fn source(last: u8) -> Source {
+    fn source(last: u8) -> NetworkSource {
         IpAddr::from([192, 0, 2, last]).into()
     }
 

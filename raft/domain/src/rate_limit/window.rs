@@ -1,29 +1,29 @@
 //! Counts each source's failures within a time window. A source that reaches its limit is refused until the window
 //! ends.
 
-use super::Source;
+use super::NetworkSource;
 use crate::types::time::{Span, Timestamp};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 /// The maximum number of tracked sources. While this many have an open window, new sources are not counted.
-const SOURCES: usize = 4096;
+const MAX_SOURCES: usize = 4096;
 
 /// Failure counts per source. A source's window starts with its first failure.
 #[derive(Debug)]
-pub struct Window<S: Ord = Source> {
+pub struct WindowLimiter<S: Ord = NetworkSource> {
     most: u32,
     length: Span,
-    counts: Mutex<BTreeMap<S, Count>>,
+    counts: Mutex<BTreeMap<S, FailureCount>>,
 }
 
 #[derive(Debug, Clone, Copy)]
-struct Count {
+struct FailureCount {
     since: Timestamp,
     times: u32,
 }
 
-impl<S: Ord + Copy> Window<S> {
+impl<S: Ord + Copy> WindowLimiter<S> {
     /// Allows each source `most` failures within `length`.
     #[must_use]
     pub const fn new(most: u32, length: Span) -> Self {
@@ -33,15 +33,15 @@ impl<S: Ord + Copy> Window<S> {
     /// Counts a failure.
     pub fn count(&self, source: S, now: Timestamp) {
         let mut counts = self.counts();
-        if counts.len() >= SOURCES && !counts.contains_key(&source) {
+        if counts.len() >= MAX_SOURCES && !counts.contains_key(&source) {
             counts.retain(|_, count| !self.is_over(*count, now));
-            if counts.len() >= SOURCES {
+            if counts.len() >= MAX_SOURCES {
                 return;
             }
         }
-        let count = counts.entry(source).or_insert(Count { since: now, times: 0 });
+        let count = counts.entry(source).or_insert(FailureCount { since: now, times: 0 });
         if self.is_over(*count, now) {
-            *count = Count { since: now, times: 0 };
+            *count = FailureCount { since: now, times: 0 };
         }
         count.times = count.times.saturating_add(1);
     }
@@ -61,11 +61,11 @@ impl<S: Ord + Copy> Window<S> {
     }
 
     /// A clock that was set back ends a window too, so that no source is refused for long.
-    fn is_over(&self, count: Count, now: Timestamp) -> bool {
+    fn is_over(&self, count: FailureCount, now: Timestamp) -> bool {
         now < count.since || now >= count.since.plus(self.length)
     }
 
-    fn counts(&self) -> MutexGuard<'_, BTreeMap<S, Count>> {
+    fn counts(&self) -> MutexGuard<'_, BTreeMap<S, FailureCount>> {
         self.counts.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
@@ -75,7 +75,7 @@ mod tests {
     use super::*;
     use std::net::{IpAddr, Ipv4Addr};
 
-    fn source(number: u32) -> Source {
+    fn source(number: u32) -> NetworkSource {
         IpAddr::V4(Ipv4Addr::from_bits(number)).into()
     }
 
@@ -85,7 +85,7 @@ mod tests {
 
     #[test]
     fn a_source_is_refused_from_one_too_many_until_its_window_is_over() {
-        let window = Window::new(2, Span::seconds(60));
+        let window = WindowLimiter::new(2, Span::seconds(60));
         window.count(source(1), second(0));
         assert_eq!(window.refuses(source(1), second(1)), None);
         window.count(source(1), second(10));
@@ -98,17 +98,17 @@ mod tests {
 
     #[test]
     fn a_clock_that_was_set_back_refuses_nobody() {
-        let window = Window::new(1, Span::seconds(60));
+        let window = WindowLimiter::new(1, Span::seconds(60));
         window.count(source(1), second(100));
         assert_eq!(window.refuses(source(1), second(99)), None);
     }
 
     #[test]
     fn what_is_remembered_is_bounded_and_the_old_makes_room() {
-        let window = Window::new(1, Span::seconds(60));
-        let many = u32::try_from(SOURCES).unwrap();
+        let window = WindowLimiter::new(1, Span::seconds(60));
+        let many = u32::try_from(MAX_SOURCES).unwrap();
         (0..=many).for_each(|number| window.count(source(number), second(0)));
-        assert_eq!(window.counts().len(), SOURCES);
+        assert_eq!(window.counts().len(), MAX_SOURCES);
         assert_eq!(window.refuses(source(many), second(1)), None);
         window.count(source(many), second(60));
         assert_eq!(window.counts().len(), 1);

@@ -7,14 +7,14 @@ mod clocks;
 mod config;
 mod credential;
 mod daily_task;
+mod deduplication;
+mod email;
 mod epoch;
 mod exchange;
 mod id_owner;
 mod keys;
 mod label;
 mod level;
-mod mail;
-mod memory;
 mod method_attempt;
 mod node;
 mod offline;
@@ -28,17 +28,17 @@ mod ticket;
 mod user_marks;
 mod webhook;
 
-pub use epoch::{ApiTokens, EpochError, Founder, NewEpoch};
+pub use epoch::{ApiTokenHandling, EpochError, FirstNode, NewEpoch};
 
-use crate::authentication::mail_code::MailCode;
-use crate::config::{InvalidField, Problem};
+use crate::authentication::email_code::EmailCode;
+use crate::config::{ConfigProblem, InvalidField};
 #[cfg(feature = "planted")]
-use crate::planted::{self, Plant};
+use crate::planted::{self, PlantedBug};
 use crate::state::audit::{Actor, AuditEvent, AuditRecord};
 use crate::state::command::{Action, Command};
-use crate::state::outcome::{Effect, Outcome, Rejection};
-use crate::state::{CellKey, State};
-use crate::types::document::Document;
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::{CellKey, RealmState};
+use crate::types::document::JsonDocument;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 use crate::types::sealed::Sealed;
@@ -52,34 +52,34 @@ const MAX_PROBLEMS: usize = 100;
 
 /// The result of applying one command.
 #[derive(Debug)]
-pub struct Applied {
+pub struct ApplyResult {
     /// What the cluster answers.
-    pub outcome: Outcome,
+    pub outcome: CommandOutcome,
     /// The cells that changed; storage writes the current content of each, or removes it.
     pub touched: Vec<CellKey>,
 }
 
 /// The state while a command is applied. Tracks the touched cells and writes the audit.
-pub(crate) struct Change<'a> {
-    state: &'a mut State,
+pub(crate) struct ApplyContext<'a> {
+    state: &'a mut RealmState,
     touched: Vec<CellKey>,
     at: Timestamp,
     actor: Actor,
     detail: Option<Sealed>,
 }
 
-impl State {
+impl RealmState {
     /// Applies a committed command.
-    pub fn apply(&mut self, command: Command) -> Applied {
+    pub fn apply(&mut self, command: Command) -> ApplyResult {
         let Command { request, at, actor, detail, action } = command;
         #[cfg(feature = "planted")]
-        let at = if planted::on(Plant::ApplyReadsClock) { planted::clock() } else { at };
+        let at = if planted::on(PlantedBug::ApplyReadsClock) { planted::clock() } else { at };
         let touched = self.follow_clocks_back(at);
         if let Some(outcome) = self.recall(request, at) {
-            return Applied { outcome, touched };
+            return ApplyResult { outcome, touched };
         }
         let leaves_a_record = action.leaves_a_record();
-        let mut change = Change { state: self, touched, at, actor, detail };
+        let mut change = ApplyContext { state: self, touched, at, actor, detail };
         let outcome = change.act(action);
         if let Err(rejection) = &outcome
             && leaves_a_record
@@ -89,12 +89,12 @@ impl State {
         }
         change.remember(request, &outcome);
         change.touched.push(CellKey::Totals);
-        Applied { outcome, touched: change.touched }
+        ApplyResult { outcome, touched: change.touched }
     }
 }
 
-impl Change<'_> {
-    fn act(&mut self, action: Action) -> Outcome {
+impl ApplyContext<'_> {
+    fn act(&mut self, action: Action) -> CommandOutcome {
         if self.state.realm.is_none() && !matches!(action, Action::CreateRealm(_)) {
             return Err(Rejection::NoRealm);
         }
@@ -115,16 +115,15 @@ impl Change<'_> {
             Action::RetireKey { generation, wraps } => self.retire_key(generation, wraps),
             Action::CreateApiToken(token) => self.create_api_token(token),
             Action::RevokeApiToken(id) => self.revoke_api_token(id),
-            Action::ChangeConfig { base, change } | Action::EditConfig { base, change: Document(change) } => {
-                self.change_config(base, change)
-            }
+            Action::ChangeConfig { base, change }
+            | Action::EditConfig { base, change: JsonDocument(change) } => self.change_config(base, change),
             Action::CountAttempt { attempt, target, policy } => self.count_attempt(attempt, target, policy),
             Action::DecideAttempt { attempt, target, right } => self.decide_attempt(attempt, target, right),
             Action::CountMethodAttempt(attempt) => self.count_method_attempt(&attempt),
             Action::DecideMethodAttempt { attempt, right } => self.decide_method_attempt(&attempt, right),
             Action::RememberBrowser { subject, browser, methods } => {
                 self.remember_browser(subject, browser, methods);
-                Ok(Effect::Done)
+                Ok(CommandEffect::Done)
             }
             Action::TakeBackAttempts { source, attempts } => self.take_back_attempts(source, &attempts),
             Action::LiftLock(subject) => self.lift_lock(subject),
@@ -144,15 +143,15 @@ impl Change<'_> {
             Action::IssueFirstPasswordLink(link) => self.issue_link(*link),
             Action::WithdrawPasscode(subject) => {
                 self.withdraw_passcode(subject);
-                Ok(Effect::Done)
+                Ok(CommandEffect::Done)
             }
             Action::RevokeProofs { subject, by } => {
                 self.revoke_proofs(subject, by);
-                Ok(Effect::Done)
+                Ok(CommandEffect::Done)
             }
             Action::FinishRun { run, until } => {
                 self.remember_end(run, until);
-                Ok(Effect::Done)
+                Ok(CommandEffect::Done)
             }
             Action::StoreCookie { id, cookie } => self.store_cookie(id, cookie),
             Action::NoteRadiusServer { address, fails_open } => self.note_radius_server(address, fails_open),
@@ -166,10 +165,10 @@ impl Change<'_> {
             Action::SendMailCode(new) => self.send_mail_code(new.subject, *new),
             Action::SpendMailCode { subject, secret } => self.spend_mail_code(subject, subject, secret),
             Action::SendMailCodeAfterProof(new) => {
-                self.send_mail_code(MailCode::key_after_proof(new.subject), *new)
+                self.send_mail_code(EmailCode::key_after_proof(new.subject), *new)
             }
             Action::SpendMailCodeAfterProof { subject, secret } => {
-                self.spend_mail_code(MailCode::key_after_proof(subject), subject, secret)
+                self.spend_mail_code(EmailCode::key_after_proof(subject), subject, secret)
             }
             Action::TurnOffNotifications { subject, events } => self.turn_off(subject, events),
             Action::DailyTask { task, step } => self.daily_task(task, step),
@@ -203,11 +202,11 @@ impl Change<'_> {
             Action::ForgetClaimedStaff(subject) => self.forget_claimed_staff(subject),
             Action::MarkHadFactor(subject) => {
                 self.mark_had_factor(subject);
-                Ok(Effect::Done)
+                Ok(CommandEffect::Done)
             }
             Action::Record { event, subject } => {
                 self.audit(event, subject);
-                Ok(Effect::Done)
+                Ok(CommandEffect::Done)
             }
         }
     }
@@ -222,7 +221,7 @@ impl Change<'_> {
         if self.state.level >= FeatureLevel::SEVENTH {
             Rejection::InvalidFields(fields)
         } else {
-            Rejection::InvalidConfig(fields.into_iter().map(Problem::from).collect())
+            Rejection::InvalidConfig(fields.into_iter().map(ConfigProblem::from).collect())
         }
     }
 

@@ -10,18 +10,18 @@ pub use flat::{EventOutcome, FlatRecord};
 
 use crate::authentication::credential::CredentialKind;
 use crate::authentication::exchange::ExchangeKind;
-use crate::mail::MailResult;
-use crate::state::controllers::Enforcement;
+use crate::email::EmailResult;
+use crate::state::controllers::EnforcementStatus;
 use crate::state::daily_task::DailyTask;
 use crate::state::drill::DrillName;
-use crate::state::instance::Role;
+use crate::state::instance::NodeRole;
 use crate::state::label::LabelKey;
 use crate::state::outcome::Rejection;
 use crate::state::ticket::{TicketKind, TicketResult};
 use crate::types::address::HostPort;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
-    ApiTokenId, BulkTaskId, ConnectionId, JoinTokenId, KeyedHash, MailId, NodeId, PolicyId, Revision,
+    ApiTokenId, BulkTaskId, ConnectionId, EmailId, JoinTokenId, KeyedHash, NodeId, PolicyId, Revision,
     TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
@@ -56,11 +56,11 @@ pub enum AuditEvent {
     /// The realm was created.
     RealmCreated,
     /// A join token was created for a role.
-    JoinTokenCreated(JoinTokenId, Role),
+    JoinTokenCreated(JoinTokenId, NodeRole),
     /// A node was admitted.
-    NodeAdmitted(NodeId, Role),
+    NodeAdmitted(NodeId, NodeRole),
     /// A node's role changed.
-    NodeRoleChanged(NodeId, Role),
+    NodeRoleChanged(NodeId, NodeRole),
     /// A node was removed.
     NodeRemoved(NodeId),
     /// An API token was created.
@@ -177,9 +177,9 @@ pub enum AuditEvent {
     /// A user's profile was not accepted, since another program had written it.
     ProfileRewritten,
     /// A mail was put into the outbox.
-    MailQueued(MailId),
+    MailQueued(EmailId),
     /// A mail was closed.
-    MailClosed(MailId, MailResult),
+    MailClosed(EmailId, EmailResult),
     /// An operator has verified a caller.
     CallerVerified {
         /// When the verification expires for this operator.
@@ -224,7 +224,7 @@ pub enum AuditEvent {
     /// A join token was revoked.
     JoinTokenRevoked(JoinTokenId),
     /// A mail that was set aside is to be tried again.
-    MailReleased(MailId),
+    MailReleased(EmailId),
     /// A user registered a credential.
     CredentialAdded(CredentialKind),
     /// A credential was removed or replaced.
@@ -245,7 +245,7 @@ pub enum AuditEvent {
     /// The leader has found a domain controller in another state than before.
     ControllerChanged {
         controller: String,
-        enforcement: Enforcement,
+        enforcement: EnforcementStatus,
     },
     /// The realm has a new key for offline reset, with this fingerprint.
     OfflineKeyMade(String),

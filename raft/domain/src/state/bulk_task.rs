@@ -4,8 +4,8 @@
 //! Invariants: a task that needs approval touches no user before a second administrator has approved it; its list never changes; a new
 //! epoch stops every task, since a backup may be older than the task's end.
 
-use crate::authentication::mail_code::SealedMail;
-use crate::state::State;
+use crate::authentication::email_code::SealedEmail;
+use crate::state::RealmState;
 use crate::state::audit::Actor;
 use crate::state::ticket::TicketResult;
 use crate::types::feature_level::FeatureLevel;
@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 
 /// What a task does to each of its users.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Measures {
+pub struct BulkMeasures {
     /// The user must change the password at the next logon.
     pub force_change: bool,
     pub lock: Option<LockChange>,
@@ -27,7 +27,7 @@ pub struct Measures {
     pub unregister: bool,
 }
 
-impl Measures {
+impl BulkMeasures {
     #[must_use]
     pub fn remove_credentials(self) -> bool {
         self.end_methods || self.unregister
@@ -48,7 +48,7 @@ impl Measures {
 /// A change of the lock of self-service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LockChange {
-    /// Locks for this time, at most [`BulkTask::LONGEST_LOCK`].
+    /// Locks for this time, at most [`BulkTask::MAX_LOCK_DURATION`].
     Lock(Span),
     Unlock,
 }
@@ -57,14 +57,14 @@ pub enum LockChange {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BulkPlan {
     pub connection: ConnectionId,
-    pub measures: Measures,
+    pub measures: BulkMeasures,
     /// The length of the list.
     pub users: u32,
 }
 
 /// Who requested, approved or stopped a task.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Decision {
+pub struct BulkDecision {
     pub by: Actor,
     pub at: Timestamp,
     /// The detail of its audit record.
@@ -74,10 +74,10 @@ pub struct Decision {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BulkTask {
     pub plan: BulkPlan,
-    pub requested: Decision,
+    pub requested: BulkDecision,
     pub needs_approval: bool,
-    pub approved: Option<Decision>,
-    pub stopped: Option<Decision>,
+    pub approved: Option<BulkDecision>,
+    pub stopped: Option<BulkDecision>,
     /// The users before this place have had the measures that change only the state.
     pub taken: u32,
     /// The users before this place have had all measures.
@@ -135,7 +135,7 @@ pub struct RemovalNotice {
     pub index: u32,
     pub subject: KeyedHash,
     /// None for a user who gets no email.
-    pub email: Option<SealedMail>,
+    pub email: Option<SealedEmail>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -207,15 +207,15 @@ impl BulkStep {
 
 impl BulkTask {
     /// The longest list. It has to fit into one command.
-    pub const MOST_USERS: usize = 50_000;
+    pub const MAX_USERS: usize = 50_000;
     /// The most tasks that the state keeps.
-    pub const MOST_KEPT: usize = 10;
-    pub const MOST_PROBLEMS: usize = 500;
-    pub const LONGEST_LOCK: Span = Span::days(30);
+    pub const MAX_STORED: usize = 10;
+    pub const MAX_PROBLEMS: usize = 500;
+    pub const MAX_LOCK_DURATION: Span = Span::days(30);
     /// How long a task waits for its approval.
-    pub const APPROVAL_LIFE: Span = Span::hours(24);
+    pub const APPROVAL_TIMEOUT: Span = Span::hours(24);
     /// How long a task stays after its end.
-    pub const KEEP: Span = Span::days(7);
+    pub const RETENTION_PERIOD: Span = Span::days(7);
 
     pub(crate) fn lacks_approval(&self) -> bool {
         self.needs_approval && self.approved.is_none()
@@ -229,7 +229,7 @@ impl BulkTask {
             BulkStatus::Stopped
         } else if !self.lacks_approval() {
             BulkStatus::Running
-        } else if at.since(self.requested.at) > Self::APPROVAL_LIFE {
+        } else if at.since(self.requested.at) > Self::APPROVAL_TIMEOUT {
             BulkStatus::Expired
         } else {
             BulkStatus::AwaitsApproval
@@ -242,11 +242,11 @@ impl BulkTask {
     }
 
     pub(crate) fn is_past(&self, at: Timestamp) -> bool {
-        self.is_over(at) && at.since(self.changed_at) > Self::KEEP
+        self.is_over(at) && at.since(self.changed_at) > Self::RETENTION_PERIOD
     }
 }
 
-impl State {
+impl RealmState {
     pub fn bulk_tasks(&self) -> impl Iterator<Item = (BulkTaskId, &BulkTask)> {
         self.bulk_tasks.iter().map(|(id, task)| (*id, task))
     }

@@ -1,37 +1,37 @@
 //! The state as cells, which storage keeps one by one and returns.
 
-use super::{Realm, Remembered, State, Totals};
+use super::{Realm, RealmCounters, RealmState, StoredOutcome};
 use crate::authentication::credential::Credential;
+use crate::authentication::email_code::EmailCode;
 use crate::authentication::exchange::Exchange;
-use crate::authentication::lockout::{AttemptTarget, Counter};
-use crate::authentication::mail_code::MailCode;
-use crate::authentication::method_attempt::{FailureStreak, KnownBrowser, RightAttempts, StreakKey};
+use crate::authentication::lockout::{AttemptCounter, AttemptTarget};
+use crate::authentication::method_attempt::{FailureStreak, KnownBrowser, StreakKey, SuccessfulAttempts};
 use crate::authentication::passcode::Passcode;
 use crate::authentication::password_record::PasswordRecord;
 use crate::authentication::revocation::Revocation;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::RealmConfig;
 use crate::directory::{DirectoryId, NamingRoot, ObjectGuid};
-use crate::mail::QueuedMail;
+use crate::email::QueuedEmail;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::AuditRecord;
 use crate::state::bulk_task::BulkTask;
 use crate::state::claimed_staff::ClaimedStaff;
-use crate::state::config_history::KeptRevision;
+use crate::state::config_history::StoredRevision;
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskRecord, UserStatistics};
 use crate::state::instance::{Instance, KeyWrap};
 use crate::state::label::{Label, LabelKey};
-use crate::state::offline::{KeptResponse, OfflineKeys};
+use crate::state::offline::{OfflineKeys, StoredResponse};
 use crate::state::realm_keys::RealmKeys;
 use crate::state::ticket::Ticket;
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::state::webhook::WebhookProgress;
 use crate::types::address::HostPort;
-use crate::types::document::Document;
+use crate::types::document::JsonDocument;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
-    ApiTokenId, BulkTaskId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash, MailId, NodeId,
+    ApiTokenId, BulkTaskId, ConnectionId, CredentialId, EmailId, ExchangeId, JoinTokenId, KeyedHash, NodeId,
     RequestId, Revision, TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
@@ -72,7 +72,7 @@ pub enum CellKey {
     Level,
     /// A user's passcode.
     Passcode(KeyedHash),
-    Mail(MailId),
+    Mail(EmailId),
     /// The codes that a user was sent.
     MailCode(KeyedHash),
     /// The notices that a user has turned off.
@@ -124,31 +124,31 @@ pub enum CellKey {
     HadFactor(KeyedHash),
 }
 
-/// The content of one cell. [`State::restore_cell`] loads it together with its key.
+/// The content of one cell. [`RealmState::restore_cell`] loads it together with its key.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Cell {
+pub enum StateCell {
     Realm(Realm),
     /// The configuration at level 1. It is still read, so that such a realm can be refused with a clear
     /// message.
     Config(Arc<RealmConfig>),
-    Totals(Totals),
+    Totals(RealmCounters),
     /// A node.
     Instance(Instance),
     /// A node's key wrap.
     Wrap(KeyWrap),
     JoinToken(JoinToken),
     ApiToken(ApiToken),
-    Counter(Counter),
+    Counter(AttemptCounter),
     Ticket(Ticket),
     Label(Label),
     /// An audit record.
     Audit(AuditRecord),
     /// A remembered request.
-    Request(Remembered),
+    Request(StoredOutcome),
     /// The node to be replaced by the holder of a join token.
     Replacement(NodeId),
     /// A kept revision of the configuration at level 1.
-    Revision(KeptRevision),
+    Revision(StoredRevision),
     /// The generations of the data key.
     Keys(RealmKeys),
     /// When a node's newest certificate expires.
@@ -156,49 +156,49 @@ pub enum Cell {
     /// The feature level, once it was raised.
     Level(FeatureLevel),
     /// The configuration.
-    ConfigDocument(Document<Arc<RealmConfig>>),
+    ConfigDocument(JsonDocument<Arc<RealmConfig>>),
     /// A kept revision of the configuration.
-    RevisionDocument(Document<KeptRevision>),
+    RevisionDocument(JsonDocument<StoredRevision>),
     /// A user's passcode.
     Passcode(Passcode),
-    Mail(QueuedMail),
+    Mail(QueuedEmail),
     /// The codes that a user was sent.
-    MailCode(MailCode),
+    MailCode(EmailCode),
     /// The notices that a user has turned off.
     TurnedOff(BTreeSet<NotificationEvent>),
     /// The record of a daily task.
-    Task(Document<TaskRecord>),
+    Task(JsonDocument<TaskRecord>),
     /// How many users there were when they were last counted.
-    Statistics(Document<Arc<UserStatistics>>),
+    Statistics(JsonDocument<Arc<UserStatistics>>),
     /// A webhook's delivery progress.
-    Webhook(Document<WebhookProgress>),
+    Webhook(JsonDocument<WebhookProgress>),
     /// The original expiry time of a session that ended early.
     EndedSession(Timestamp),
     /// The origin of a token.
-    TokenRecord(Document<TokenRecord>),
+    TokenRecord(JsonDocument<TokenRecord>),
     /// A mail with fields that the compact form lacks.
-    MailDocument(Document<QueuedMail>),
+    MailDocument(JsonDocument<QueuedEmail>),
     Credential(Credential),
     Exchange(Exchange),
     PasswordRecord(PasswordRecord),
-    Controllers(Document<DomainStatus>),
+    Controllers(JsonDocument<DomainStatus>),
     OfflineKeys(OfflineKeys),
     RevokedComputer(Timestamp),
     AnsweredChallenge(PublicKey),
-    OfflineResponse(KeptResponse),
-    BulkTask(Document<BulkTask>),
+    OfflineResponse(StoredResponse),
+    BulkTask(JsonDocument<BulkTask>),
     BulkUsers(Sealed),
     /// A passcode with fields that the compact form lacks.
-    PasscodeDocument(Document<Passcode>),
+    PasscodeDocument(JsonDocument<Passcode>),
     Revocation(Revocation),
     Cookie(StoredCookie),
     FailingOpen(Timestamp),
     Streak(FailureStreak),
     KnownBrowsers(Vec<KnownBrowser>),
-    RightAttempts(RightAttempts),
+    RightAttempts(SuccessfulAttempts),
     IdOwner(DirectoryId),
     SharedId(ObjectGuid),
-    ClaimedStaff(Document<ClaimedStaff>),
+    ClaimedStaff(JsonDocument<ClaimedStaff>),
     HadFactor,
     NamingRoots(Vec<(NamingRoot, DirectoryId)>),
 }
@@ -206,11 +206,11 @@ pub enum Cell {
 /// A cell's content does not belong to its key: stored data is damaged.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("the cell {key:?} does not hold what its name says; move the data directory away and join again")]
-pub struct MismatchedCell {
+pub struct CellMismatchError {
     pub key: CellKey,
 }
 
-impl State {
+impl RealmState {
     /// The keys of all cells.
     pub fn cell_keys(&self) -> impl Iterator<Item = CellKey> + '_ {
         self.realm_cell_keys().chain(self.user_cell_keys().into_iter().flatten())
@@ -270,196 +270,238 @@ impl State {
 
     /// The content of one cell; `None` when it was removed.
     #[must_use]
-    pub fn cell(&self, key: &CellKey) -> Option<Cell> {
+    pub fn cell(&self, key: &CellKey) -> Option<StateCell> {
         match key {
-            CellKey::Realm => self.realm.clone().map(Cell::Realm),
-            CellKey::Config => self.config.clone().map(|config| Cell::ConfigDocument(Document(config))),
-            CellKey::Totals => Some(Cell::Totals(self.totals.clone())),
-            CellKey::Instance(id) => self.instances.get(id).cloned().map(Cell::Instance),
-            CellKey::Wrap(id) => self.wraps.get(id).cloned().map(Cell::Wrap),
-            CellKey::JoinToken(id) => self.join_tokens.get(id).cloned().map(Cell::JoinToken),
-            CellKey::ApiToken(id) => self.api_tokens.get(id).cloned().map(Cell::ApiToken),
-            CellKey::Counter(target) => self.counters.get(target).cloned().map(Cell::Counter),
-            CellKey::Ticket(id) => self.tickets.get(id).cloned().map(Cell::Ticket),
-            CellKey::Label(key) => self.labels.get(key).cloned().map(Cell::Label),
-            CellKey::Audit(seq) => self.audit.get(seq).cloned().map(Cell::Audit),
-            CellKey::Request(id) => self.requests.get(id).cloned().map(Cell::Request),
-            CellKey::Replacement(token) => self.replacements.get(token).copied().map(Cell::Replacement),
-            CellKey::Revision(revision) => {
-                self.revisions.get(revision).cloned().map(|kept| Cell::RevisionDocument(Document(kept)))
+            CellKey::Realm => self.realm.clone().map(StateCell::Realm),
+            CellKey::Config => {
+                self.config.clone().map(|config| StateCell::ConfigDocument(JsonDocument(config)))
             }
-            CellKey::Keys => self.keys.clone().map(Cell::Keys),
-            CellKey::Certificate(id) => self.certificates.get(id).copied().map(Cell::Certificate),
-            CellKey::Level => self.raised_level().map(Cell::Level),
+            CellKey::Totals => Some(StateCell::Totals(self.totals.clone())),
+            CellKey::Instance(id) => self.instances.get(id).cloned().map(StateCell::Instance),
+            CellKey::Wrap(id) => self.wraps.get(id).cloned().map(StateCell::Wrap),
+            CellKey::JoinToken(id) => self.join_tokens.get(id).cloned().map(StateCell::JoinToken),
+            CellKey::ApiToken(id) => self.api_tokens.get(id).cloned().map(StateCell::ApiToken),
+            CellKey::Counter(target) => self.counters.get(target).cloned().map(StateCell::Counter),
+            CellKey::Ticket(id) => self.tickets.get(id).cloned().map(StateCell::Ticket),
+            CellKey::Label(key) => self.labels.get(key).cloned().map(StateCell::Label),
+            CellKey::Audit(seq) => self.audit.get(seq).cloned().map(StateCell::Audit),
+            CellKey::Request(id) => self.requests.get(id).cloned().map(StateCell::Request),
+            CellKey::Replacement(token) => self.replacements.get(token).copied().map(StateCell::Replacement),
+            CellKey::Revision(revision) => self
+                .revisions
+                .get(revision)
+                .cloned()
+                .map(|kept| StateCell::RevisionDocument(JsonDocument(kept))),
+            CellKey::Keys => self.keys.clone().map(StateCell::Keys),
+            CellKey::Certificate(id) => self.certificates.get(id).copied().map(StateCell::Certificate),
+            CellKey::Level => self.raised_level().map(StateCell::Level),
             CellKey::Passcode(subject) => self.passcodes.get(subject).cloned().map(passcode_cell),
             CellKey::Mail(id) => self.outbox.get(id).cloned().map(mail_cell),
-            CellKey::MailCode(subject) => self.mail_codes.get(subject).cloned().map(Cell::MailCode),
-            CellKey::TurnedOff(subject) => self.turned_off.get(subject).cloned().map(Cell::TurnedOff),
-            CellKey::Task(task) => self.tasks.get(task).cloned().map(|record| Cell::Task(Document(record))),
-            CellKey::Statistics => self.statistics.clone().map(|counted| Cell::Statistics(Document(counted))),
-            CellKey::Webhook(id) => self.webhooks.get(id).cloned().map(|far| Cell::Webhook(Document(far))),
-            CellKey::EndedSession(session) => self.ended.get(session).copied().map(Cell::EndedSession),
+            CellKey::MailCode(subject) => self.mail_codes.get(subject).cloned().map(StateCell::MailCode),
+            CellKey::TurnedOff(subject) => self.turned_off.get(subject).cloned().map(StateCell::TurnedOff),
+            CellKey::Task(task) => {
+                self.tasks.get(task).cloned().map(|record| StateCell::Task(JsonDocument(record)))
+            }
+            CellKey::Statistics => {
+                self.statistics.clone().map(|counted| StateCell::Statistics(JsonDocument(counted)))
+            }
+            CellKey::Webhook(id) => {
+                self.webhooks.get(id).cloned().map(|far| StateCell::Webhook(JsonDocument(far)))
+            }
+            CellKey::EndedSession(session) => self.ended.get(session).copied().map(StateCell::EndedSession),
             CellKey::Credential(subject, id) => {
-                self.credentials.get(&(*subject, *id)).map(Arc::as_ref).cloned().map(Cell::Credential)
+                self.credentials.get(&(*subject, *id)).map(Arc::as_ref).cloned().map(StateCell::Credential)
             }
             CellKey::Exchange(subject, id) => {
-                self.exchanges.get(&(*subject, *id)).cloned().map(Cell::Exchange)
+                self.exchanges.get(&(*subject, *id)).cloned().map(StateCell::Exchange)
             }
             CellKey::PasswordRecord(subject) => {
-                self.password_record(*subject).cloned().map(Cell::PasswordRecord)
+                self.password_record(*subject).cloned().map(StateCell::PasswordRecord)
             }
             CellKey::Controllers(id) => {
-                self.controllers.get(id).cloned().map(|status| Cell::Controllers(Document(status)))
+                self.controllers.get(id).cloned().map(|status| StateCell::Controllers(JsonDocument(status)))
             }
-            CellKey::OfflineKeys => self.offline.keys.clone().map(Cell::OfflineKeys),
+            CellKey::OfflineKeys => self.offline.keys.clone().map(StateCell::OfflineKeys),
             CellKey::RevokedComputer(computer) => {
-                self.offline.revoked.get(computer).copied().map(Cell::RevokedComputer)
+                self.offline.revoked.get(computer).copied().map(StateCell::RevokedComputer)
             }
             CellKey::AnsweredChallenge(challenge) => {
-                self.offline.answered.get(challenge).copied().map(Cell::AnsweredChallenge)
+                self.offline.answered.get(challenge).copied().map(StateCell::AnsweredChallenge)
             }
             CellKey::OfflineResponse(run) => {
-                self.offline.responses.get(run).cloned().map(Cell::OfflineResponse)
+                self.offline.responses.get(run).cloned().map(StateCell::OfflineResponse)
             }
-            CellKey::BulkTask(id) => self.bulk_tasks.get(id).cloned().map(Document).map(Cell::BulkTask),
-            CellKey::BulkUsers(id) => self.bulk_users.get(id).cloned().map(Cell::BulkUsers),
-            CellKey::Revocation(subject) => self.revocations.get(subject).copied().map(Cell::Revocation),
-            CellKey::Cookie(id) => self.cookies.get(id).cloned().map(Cell::Cookie),
-            CellKey::FailingOpen(server) => self.failing_open.get(server).copied().map(Cell::FailingOpen),
-            CellKey::Streak(key) => self.streaks.get(key).copied().map(Cell::Streak),
-            CellKey::KnownBrowsers(user) => self.known_browsers.get(user).cloned().map(Cell::KnownBrowsers),
-            CellKey::RightAttempts(from) => self.right_attempts.get(from).copied().map(Cell::RightAttempts),
+            CellKey::BulkTask(id) => {
+                self.bulk_tasks.get(id).cloned().map(JsonDocument).map(StateCell::BulkTask)
+            }
+            CellKey::BulkUsers(id) => self.bulk_users.get(id).cloned().map(StateCell::BulkUsers),
+            CellKey::Revocation(subject) => self.revocations.get(subject).copied().map(StateCell::Revocation),
+            CellKey::Cookie(id) => self.cookies.get(id).cloned().map(StateCell::Cookie),
+            CellKey::FailingOpen(server) => {
+                self.failing_open.get(server).copied().map(StateCell::FailingOpen)
+            }
+            CellKey::Streak(key) => self.streaks.get(key).copied().map(StateCell::Streak),
+            CellKey::KnownBrowsers(user) => {
+                self.known_browsers.get(user).cloned().map(StateCell::KnownBrowsers)
+            }
+            CellKey::RightAttempts(from) => {
+                self.right_attempts.get(from).copied().map(StateCell::RightAttempts)
+            }
             CellKey::NamingRoots => {
-                (!self.naming_roots.is_empty()).then(|| Cell::NamingRoots(self.naming_roots.to_vec()))
+                (!self.naming_roots.is_empty()).then(|| StateCell::NamingRoots(self.naming_roots.to_vec()))
             }
-            CellKey::DefaultOwner => self.default_owner.map(Cell::IdOwner),
-            CellKey::IdOwner(key) => self.id_owners.get(key).copied().map(Cell::IdOwner),
-            CellKey::SharedId(key) => self.shared_ids.get(key).copied().map(Cell::SharedId),
+            CellKey::DefaultOwner => self.default_owner.map(StateCell::IdOwner),
+            CellKey::IdOwner(key) => self.id_owners.get(key).copied().map(StateCell::IdOwner),
+            CellKey::SharedId(key) => self.shared_ids.get(key).copied().map(StateCell::SharedId),
             CellKey::ClaimedStaff(user) => {
-                self.claimed_staff.get(user).cloned().map(Document).map(Cell::ClaimedStaff)
+                self.claimed_staff.get(user).cloned().map(JsonDocument).map(StateCell::ClaimedStaff)
             }
-            CellKey::HadFactor(user) => self.had_factor.contains(user).then_some(Cell::HadFactor),
-            CellKey::JoinTokenRecord(id) => {
-                self.join_token_records.get(id).cloned().map(|record| Cell::TokenRecord(Document(record)))
-            }
-            CellKey::ApiTokenRecord(id) => {
-                self.api_token_records.get(id).cloned().map(|record| Cell::TokenRecord(Document(record)))
-            }
+            CellKey::HadFactor(user) => self.had_factor.contains(user).then_some(StateCell::HadFactor),
+            CellKey::JoinTokenRecord(id) => self
+                .join_token_records
+                .get(id)
+                .cloned()
+                .map(|record| StateCell::TokenRecord(JsonDocument(record))),
+            CellKey::ApiTokenRecord(id) => self
+                .api_token_records
+                .get(id)
+                .cloned()
+                .map(|record| StateCell::TokenRecord(JsonDocument(record))),
         }
     }
 
     /// Puts a stored cell back.
-    pub fn restore_cell(&mut self, key: CellKey, cell: Cell) -> Result<(), MismatchedCell> {
+    pub fn restore_cell(&mut self, key: CellKey, cell: StateCell) -> Result<(), CellMismatchError> {
         match (key, cell) {
-            (CellKey::Realm, Cell::Realm(realm)) => self.realm = Some(realm),
-            (CellKey::Config, Cell::Config(config) | Cell::ConfigDocument(Document(config))) => {
+            (CellKey::Realm, StateCell::Realm(realm)) => self.realm = Some(realm),
+            (
+                CellKey::Config,
+                StateCell::Config(config) | StateCell::ConfigDocument(JsonDocument(config)),
+            ) => {
                 self.config = Some(config);
             }
-            (CellKey::Totals, Cell::Totals(totals)) => self.totals = totals,
-            (CellKey::Instance(id), Cell::Instance(instance)) => drop(self.instances.insert(id, instance)),
-            (CellKey::Wrap(id), Cell::Wrap(wrap)) => drop(self.wraps.insert(id, wrap)),
-            (CellKey::JoinToken(id), Cell::JoinToken(token)) => drop(self.join_tokens.insert(id, token)),
-            (CellKey::ApiToken(id), Cell::ApiToken(token)) => drop(self.api_tokens.insert(id, token)),
-            (CellKey::Counter(target), Cell::Counter(counter)) => drop(self.counters.insert(target, counter)),
-            (CellKey::Ticket(id), Cell::Ticket(ticket)) => self.keep_ticket(id, ticket),
-            (CellKey::Label(key), Cell::Label(label)) => self.keep_label(key, label),
-            (CellKey::Audit(seq), Cell::Audit(record)) => drop(self.audit.insert(seq, record)),
-            (CellKey::Request(id), Cell::Request(remembered)) => self.keep_request(id, remembered),
-            (CellKey::Replacement(token), Cell::Replacement(replaces)) => {
+            (CellKey::Totals, StateCell::Totals(totals)) => self.totals = totals,
+            (CellKey::Instance(id), StateCell::Instance(instance)) => {
+                self.instances.insert(id, instance);
+            }
+            (CellKey::Wrap(id), StateCell::Wrap(wrap)) => drop(self.wraps.insert(id, wrap)),
+            (CellKey::JoinToken(id), StateCell::JoinToken(token)) => drop(self.join_tokens.insert(id, token)),
+            (CellKey::ApiToken(id), StateCell::ApiToken(token)) => drop(self.api_tokens.insert(id, token)),
+            (CellKey::Counter(target), StateCell::Counter(counter)) => {
+                self.counters.insert(target, counter);
+            }
+            (CellKey::Ticket(id), StateCell::Ticket(ticket)) => self.keep_ticket(id, ticket),
+            (CellKey::Label(key), StateCell::Label(label)) => self.keep_label(key, label),
+            (CellKey::Audit(seq), StateCell::Audit(record)) => drop(self.audit.insert(seq, record)),
+            (CellKey::Request(id), StateCell::Request(remembered)) => self.keep_request(id, remembered),
+            (CellKey::Replacement(token), StateCell::Replacement(replaces)) => {
                 self.replacements.insert(token, replaces);
             }
-            (CellKey::Revision(revision), Cell::Revision(kept) | Cell::RevisionDocument(Document(kept))) => {
-                drop(self.revisions.insert(revision, kept))
+            (
+                CellKey::Revision(revision),
+                StateCell::Revision(kept) | StateCell::RevisionDocument(JsonDocument(kept)),
+            ) => drop(self.revisions.insert(revision, kept)),
+            (CellKey::Keys, StateCell::Keys(keys)) => self.keys = Some(keys),
+            (CellKey::Certificate(id), StateCell::Certificate(end)) => {
+                self.certificates.insert(id, end);
             }
-            (CellKey::Keys, Cell::Keys(keys)) => self.keys = Some(keys),
-            (CellKey::Certificate(id), Cell::Certificate(end)) => drop(self.certificates.insert(id, end)),
-            (CellKey::Level, Cell::Level(level)) => self.level = level,
+            (CellKey::Level, StateCell::Level(level)) => self.level = level,
             (
                 CellKey::Passcode(subject),
-                Cell::Passcode(passcode) | Cell::PasscodeDocument(Document(passcode)),
+                StateCell::Passcode(passcode) | StateCell::PasscodeDocument(JsonDocument(passcode)),
             ) => {
                 self.passcodes.insert(subject, passcode);
             }
-            (CellKey::Mail(id), Cell::Mail(mail) | Cell::MailDocument(Document(mail))) => {
-                drop(self.outbox.insert(id, mail));
+            (CellKey::Mail(id), StateCell::Mail(mail) | StateCell::MailDocument(JsonDocument(mail))) => {
+                self.outbox.insert(id, mail);
             }
-            (CellKey::MailCode(subject), Cell::MailCode(code)) => drop(self.mail_codes.insert(subject, code)),
-            (CellKey::TurnedOff(subject), Cell::TurnedOff(events)) => {
-                drop(self.turned_off.insert(subject, events));
+            (CellKey::MailCode(subject), StateCell::MailCode(code)) => {
+                self.mail_codes.insert(subject, code);
             }
-            (CellKey::Task(task), Cell::Task(Document(record))) => drop(self.tasks.insert(task, record)),
-            (CellKey::Statistics, Cell::Statistics(Document(counted))) => self.statistics = Some(counted),
-            (CellKey::Webhook(id), Cell::Webhook(Document(far))) => drop(self.webhooks.insert(id, far)),
-            (CellKey::EndedSession(session), Cell::EndedSession(until)) => {
+            (CellKey::TurnedOff(subject), StateCell::TurnedOff(events)) => {
+                self.turned_off.insert(subject, events);
+            }
+            (CellKey::Task(task), StateCell::Task(JsonDocument(record))) => {
+                self.tasks.insert(task, record);
+            }
+            (CellKey::Statistics, StateCell::Statistics(JsonDocument(counted))) => {
+                self.statistics = Some(counted)
+            }
+            (CellKey::Webhook(id), StateCell::Webhook(JsonDocument(far))) => {
+                self.webhooks.insert(id, far);
+            }
+            (CellKey::EndedSession(session), StateCell::EndedSession(until)) => {
                 self.ended.insert(session, until);
             }
-            (CellKey::JoinTokenRecord(id), Cell::TokenRecord(Document(record))) => {
+            (CellKey::JoinTokenRecord(id), StateCell::TokenRecord(JsonDocument(record))) => {
                 self.join_token_records.insert(id, record);
             }
-            (CellKey::ApiTokenRecord(id), Cell::TokenRecord(Document(record))) => {
+            (CellKey::ApiTokenRecord(id), StateCell::TokenRecord(JsonDocument(record))) => {
                 self.api_token_records.insert(id, record);
             }
-            (CellKey::Credential(subject, id), Cell::Credential(credential)) => {
+            (CellKey::Credential(subject, id), StateCell::Credential(credential)) => {
                 self.keep_credential(subject, id, credential);
             }
-            (CellKey::Exchange(subject, id), Cell::Exchange(exchange)) => {
+            (CellKey::Exchange(subject, id), StateCell::Exchange(exchange)) => {
                 self.exchanges.insert((subject, id), exchange);
             }
-            (CellKey::PasswordRecord(subject), Cell::PasswordRecord(record)) => {
+            (CellKey::PasswordRecord(subject), StateCell::PasswordRecord(record)) => {
                 self.password_records.insert(subject, Arc::new(record));
             }
-            (CellKey::Controllers(id), Cell::Controllers(Document(status))) => {
+            (CellKey::Controllers(id), StateCell::Controllers(JsonDocument(status))) => {
                 self.controllers.insert(id, status);
             }
-            (CellKey::OfflineKeys, Cell::OfflineKeys(keys)) => self.offline.keys = Some(keys),
-            (CellKey::RevokedComputer(computer), Cell::RevokedComputer(at)) => {
+            (CellKey::OfflineKeys, StateCell::OfflineKeys(keys)) => self.offline.keys = Some(keys),
+            (CellKey::RevokedComputer(computer), StateCell::RevokedComputer(at)) => {
                 self.offline.revoked.insert(computer, at);
             }
-            (CellKey::AnsweredChallenge(challenge), Cell::AnsweredChallenge(key)) => {
+            (CellKey::AnsweredChallenge(challenge), StateCell::AnsweredChallenge(key)) => {
                 self.offline.answered.insert(challenge, key);
             }
-            (CellKey::OfflineResponse(run), Cell::OfflineResponse(kept)) => {
+            (CellKey::OfflineResponse(run), StateCell::OfflineResponse(kept)) => {
                 self.offline.responses.insert(run, kept);
             }
-            (CellKey::BulkTask(id), Cell::BulkTask(Document(task))) => drop(self.bulk_tasks.insert(id, task)),
-            (CellKey::BulkUsers(id), Cell::BulkUsers(users)) => drop(self.bulk_users.insert(id, users)),
-            (CellKey::Revocation(subject), Cell::Revocation(revocation)) => {
+            (CellKey::BulkTask(id), StateCell::BulkTask(JsonDocument(task))) => {
+                self.bulk_tasks.insert(id, task);
+            }
+            (CellKey::BulkUsers(id), StateCell::BulkUsers(users)) => drop(self.bulk_users.insert(id, users)),
+            (CellKey::Revocation(subject), StateCell::Revocation(revocation)) => {
                 self.revocations.insert(subject, revocation);
             }
-            (CellKey::Cookie(id), Cell::Cookie(cookie)) => drop(self.cookies.insert(id, cookie)),
-            (CellKey::FailingOpen(server), Cell::FailingOpen(since)) => {
+            (CellKey::Cookie(id), StateCell::Cookie(cookie)) => drop(self.cookies.insert(id, cookie)),
+            (CellKey::FailingOpen(server), StateCell::FailingOpen(since)) => {
                 self.failing_open.insert(server, since);
             }
-            (CellKey::Streak(key), Cell::Streak(streak)) => self.put_streak(key, Some(streak)),
-            (CellKey::KnownBrowsers(subject), Cell::KnownBrowsers(browsers)) => {
+            (CellKey::Streak(key), StateCell::Streak(streak)) => self.put_streak(key, Some(streak)),
+            (CellKey::KnownBrowsers(subject), StateCell::KnownBrowsers(browsers)) => {
                 self.known_browsers.insert(subject, browsers);
             }
-            (CellKey::RightAttempts(source), Cell::RightAttempts(right)) => {
+            (CellKey::RightAttempts(source), StateCell::RightAttempts(right)) => {
                 self.right_attempts.insert(source, right);
             }
-            (CellKey::NamingRoots, Cell::NamingRoots(roots)) => self.naming_roots = Arc::new(roots),
-            (CellKey::DefaultOwner, Cell::IdOwner(owner)) => self.default_owner = Some(owner),
-            (CellKey::IdOwner(key), Cell::IdOwner(owner)) => drop(self.id_owners.insert(key, owner)),
-            (CellKey::SharedId(key), Cell::SharedId(guid)) => drop(self.shared_ids.insert(key, guid)),
-            (CellKey::ClaimedStaff(user), Cell::ClaimedStaff(Document(claimed))) => {
+            (CellKey::NamingRoots, StateCell::NamingRoots(roots)) => self.naming_roots = Arc::new(roots),
+            (CellKey::DefaultOwner, StateCell::IdOwner(owner)) => self.default_owner = Some(owner),
+            (CellKey::IdOwner(key), StateCell::IdOwner(owner)) => drop(self.id_owners.insert(key, owner)),
+            (CellKey::SharedId(key), StateCell::SharedId(guid)) => drop(self.shared_ids.insert(key, guid)),
+            (CellKey::ClaimedStaff(user), StateCell::ClaimedStaff(JsonDocument(claimed))) => {
                 self.claimed_staff.insert(user, claimed);
             }
-            (CellKey::HadFactor(user), Cell::HadFactor) => drop(self.had_factor.insert(user)),
-            (key, _) => return Err(MismatchedCell { key }),
+            (CellKey::HadFactor(user), StateCell::HadFactor) => drop(self.had_factor.insert(user)),
+            (key, _) => return Err(CellMismatchError { key }),
         }
         Ok(())
     }
 }
 
 /// Uses the compact form, which programs of every level read, unless the mail has results of attempts.
-fn mail_cell(mail: QueuedMail) -> Cell {
-    if mail.tries.is_none() { Cell::Mail(mail) } else { Cell::MailDocument(Document(mail)) }
+fn mail_cell(mail: QueuedEmail) -> StateCell {
+    if mail.tries.is_none() { StateCell::Mail(mail) } else { StateCell::MailDocument(JsonDocument(mail)) }
 }
 
-fn passcode_cell(passcode: Passcode) -> Cell {
+fn passcode_cell(passcode: Passcode) -> StateCell {
     if passcode.password.is_none() {
-        Cell::Passcode(passcode)
+        StateCell::Passcode(passcode)
     } else {
-        Cell::PasscodeDocument(Document(passcode))
+        StateCell::PasscodeDocument(JsonDocument(passcode))
     }
 }

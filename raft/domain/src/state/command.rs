@@ -7,17 +7,17 @@ mod nodes;
 pub use nodes::{AdmitNode, CreateRealm, NewNode, NewWraps};
 
 use crate::authentication::credential::{Credential, CredentialChange, CredentialUse, ResealedCredential};
+use crate::authentication::email_code::NewEmailCode;
+use crate::authentication::email_code::SealedEmail;
 use crate::authentication::exchange::ExchangeKind;
 use crate::authentication::lockout::AttemptTarget;
-use crate::authentication::mail_code::NewMailCode;
-use crate::authentication::mail_code::SealedMail;
 use crate::authentication::method_attempt::{GuessableMethod, MethodAttempt};
 use crate::authentication::passcode::NewLink;
 use crate::authentication::password_record::LongPassword;
 use crate::authentication::revocation::PasswordDate;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::config::ConfigChange;
-use crate::mail::{MailClaim, MailResult, MailTrouble};
+use crate::email::{EmailClaim, EmailDeliveryError, EmailResult};
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::NotificationEvent;
 use crate::state::audit::{Actor, AuditEvent, Site};
@@ -25,7 +25,7 @@ use crate::state::bulk_task::BulkStep;
 use crate::state::controllers::DomainStatus;
 use crate::state::daily_task::{DailyTask, TaskStep};
 use crate::state::id_owner::OwnerRecord;
-use crate::state::instance::Role;
+use crate::state::instance::NodeRole;
 use crate::state::label::{LabelCondition, LabelKey};
 use crate::state::offline::OfflineChange;
 use crate::state::ticket::{TicketKind, TicketResult};
@@ -33,11 +33,11 @@ use crate::state::token::{ApiToken, JoinToken};
 use crate::state::webhook::WebhookStep;
 use crate::types::address::{HostPort, SiteUrl};
 use crate::types::blob::Blob;
-use crate::types::document::Document;
+use crate::types::document::JsonDocument;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{
-    ApiTokenId, AttemptId, BulkTaskId, ConnectionId, CredentialId, ExchangeId, JoinTokenId, KeyedHash,
-    MailId, NodeId, PolicyId, RequestId, Revision, TicketId, WebhookId,
+    ApiTokenId, AttemptId, BulkTaskId, ConnectionId, CredentialId, EmailId, ExchangeId, JoinTokenId,
+    KeyedHash, NodeId, PolicyId, RequestId, Revision, TicketId, WebhookId,
 };
 use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
@@ -67,7 +67,7 @@ pub enum Action {
     /// Uses a join token up and registers the node that brought it.
     AdmitNode(Box<AdmitNode>),
     /// Records a role change.
-    SetNodeRole(NodeId, Role),
+    SetNodeRole(NodeId, NodeRole),
     /// Marks a node as removed and drops its key wrap.
     RemoveNode(NodeId),
     /// Stores an API token.
@@ -110,7 +110,7 @@ pub enum Action {
         kind: TicketKind,
         /// The node that does the work.
         node: NodeId,
-        /// How long the work may take; at most [`Action::MAX_TICKET_LIFE`].
+        /// How long the work may take; at most [`Action::MAX_TICKET_LIFETIME`].
         life: Span,
     },
     /// Commits the result of the directory change.
@@ -123,7 +123,7 @@ pub enum Action {
     /// Writes a label.
     PutLabel {
         key: LabelKey,
-        /// At most [`crate::state::label::Label::MAX`] bytes.
+        /// At most [`crate::state::label::Label::MAX_VALUE_BYTES`] bytes.
         value: Blob,
         condition: LabelCondition,
     },
@@ -196,7 +196,7 @@ pub enum Action {
     EditConfig {
         /// The revision that the editor saw.
         base: Revision,
-        change: Document<ConfigChange>,
+        change: JsonDocument<ConfigChange>,
     },
     /// Assigns a passcode to a user, which replaces any earlier one (helpdesk).
     AssignPasscode {
@@ -204,7 +204,7 @@ pub enum Action {
         subject: KeyedHash,
         /// Keyed hash of the user and the text.
         secret: KeyedHash,
-        /// How long it is valid; at most [`crate::authentication::passcode::Passcode::MOST_LIFE`].
+        /// How long it is valid; at most [`crate::authentication::passcode::Passcode::MAX_LIFETIME`].
         life: Span,
     },
     /// Spends a user's passcode if `secret` matches.
@@ -217,28 +217,28 @@ pub enum Action {
     /// Puts a mail into the outbox; refused if that is full.
     QueueMail {
         /// Fresh id.
-        id: MailId,
+        id: EmailId,
         /// The user whom it is about.
         subject: Option<KeyedHash>,
-        /// The sealed [`crate::mail::Mail`], at most [`crate::mail::QueuedMail::LARGEST`] bytes.
+        /// The sealed [`crate::email::EmailMessage`], at most [`crate::email::QueuedEmail::MAX_CONTENT_BYTES`] bytes.
         content: Sealed,
-        /// When it expires; at most [`crate::mail::QueuedMail::LONGEST`] from now.
+        /// When it expires; at most [`crate::email::QueuedEmail::MAX_LIFETIME`] from now.
         not_after: Timestamp,
     },
     /// Claims a mail, before a server is contacted; refused while another node has claimed it.
     ClaimMail {
-        id: MailId,
+        id: EmailId,
         /// The leader's term and the end of the claim.
-        claim: MailClaim,
+        claim: EmailClaim,
     },
     /// Commits how a mail ended.
     CloseMail {
-        id: MailId,
-        result: MailResult,
+        id: EmailId,
+        result: EmailResult,
     },
     /// Replaces any code of the user by a new one, and sends it by mail; refused if there were too many
     /// lately.
-    SendMailCode(Box<NewMailCode>),
+    SendMailCode(Box<NewEmailCode>),
     /// Spends a user's code if `secret` matches.
     SpendMailCode {
         /// The user.
@@ -272,7 +272,7 @@ pub enum Action {
         site: Site,
         /// The user, if known.
         subject: Option<KeyedHash>,
-        /// The session's original expiry time; at most [`SessionId::LONGEST`] from now.
+        /// The session's original expiry time; at most [`SessionId::MAX_LIFETIME`] from now.
         until: Timestamp,
     },
     /// Drops a join token that no node has used.
@@ -281,14 +281,14 @@ pub enum Action {
     NoteTokenUse(ApiTokenId),
     /// Records that a delivery attempt failed, and why.
     PutOffMail {
-        id: MailId,
-        trouble: MailTrouble,
+        id: EmailId,
+        trouble: EmailDeliveryError,
         /// The longer claim that the attempt took to wait for a slow server.
         #[serde(default)]
-        prolonged: Option<MailClaim>,
+        prolonged: Option<EmailClaim>,
     },
     /// Releases a mail that was set aside, or whose next attempt is far off.
-    ReleaseMail(MailId),
+    ReleaseMail(EmailId),
     /// Registers a credential; refused if the user has too many of its kind.
     AddCredential {
         subject: KeyedHash,
@@ -312,7 +312,7 @@ pub enum Action {
         subject: KeyedHash,
         id: ExchangeId,
         kind: ExchangeKind,
-        /// How long the realm remembers it; at most [`crate::authentication::exchange::Exchange::LONGEST`].
+        /// How long the realm remembers it; at most [`crate::authentication::exchange::Exchange::MAX_LIFETIME`].
         life: Span,
     },
     /// Commits the result of an exchange.
@@ -333,7 +333,7 @@ pub enum Action {
     /// Commits what the leader has found out about the controllers of a domain; `None` once they have no rules.
     RecordControllers {
         connection: ConnectionId,
-        status: Option<Document<DomainStatus>>,
+        status: Option<JsonDocument<DomainStatus>>,
     },
     Offline(OfflineChange),
     BulkTask {
@@ -352,7 +352,7 @@ pub enum Action {
         /// The user's own run. It continues, although a removal revokes proofs.
         by: Option<SessionId>,
         change: CredentialChange,
-        mails: Vec<SealedMail>,
+        mails: Vec<SealedEmail>,
     },
     /// As [`Action::AssignPasscode`], for as long as the user keeps this password.
     IssuePasscode {
@@ -396,7 +396,7 @@ pub enum Action {
         attempts: Vec<AttemptId>,
     },
     /// As [`Action::SendMailCode`], with the allowance of a user who has passed a proof.
-    SendMailCodeAfterProof(Box<NewMailCode>),
+    SendMailCodeAfterProof(Box<NewEmailCode>),
     SpendMailCodeAfterProof {
         subject: KeyedHash,
         secret: KeyedHash,
@@ -416,12 +416,12 @@ pub enum Action {
 
 impl Action {
     /// The longest that a ticket may stay open.
-    pub const MAX_TICKET_LIFE: Span = Span::minutes(5);
+    pub const MAX_TICKET_LIFETIME: Span = Span::minutes(5);
 
     /// A change of the configuration.
     #[must_use]
     pub fn change_config(base: Revision, change: ConfigChange) -> Self {
-        Self::EditConfig { base, change: Document(change) }
+        Self::EditConfig { base, change: JsonDocument(change) }
     }
 
     /// The base revision, if this action changes the configuration.

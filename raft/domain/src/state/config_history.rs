@@ -1,7 +1,7 @@
 //! Past revisions of the configuration, kept so that they can be read, compared and restored.
 //!
-//! Invariants: the revision in force is always kept. Of the others as many are kept as [`MOST_REVISIONS`] and
-//! [`MOST_BYTES`] allow, the newest first. Secrets in them are sealed, as in the configuration itself.
+//! Invariants: the revision in force is always kept. Of the others as many are kept as [`MAX_REVISIONS`] and
+//! [`MAX_TOTAL_BYTES`] allow, the newest first. Secrets in them are sealed, as in the configuration itself.
 
 use crate::config::RealmConfig;
 use crate::state::audit::Actor;
@@ -13,45 +13,45 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// How many revisions are kept, the one in force among them.
-pub const MOST_REVISIONS: usize = 100;
+pub const MAX_REVISIONS: usize = 100;
 
 /// How many bytes all kept revisions may have together, as JSON.
-pub const MOST_BYTES: u64 = 8 * 1024 * 1024;
+pub const MAX_TOTAL_BYTES: u64 = 8 * 1024 * 1024;
 
 /// A stored revision of the configuration, with its origin.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct KeptRevision {
+pub struct StoredRevision {
     pub config: Arc<RealmConfig>,
     /// Bytes of its contents as JSON.
     pub size: u64,
     /// `None` if the revision is older than the history.
-    pub origin: Option<Origin>,
+    pub origin: Option<RevisionOrigin>,
 }
 
 /// Who made a revision, and when.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Origin {
+pub struct RevisionOrigin {
     pub at: Timestamp,
     pub actor: Actor,
     /// Details that only key holders can read: names, what was changed, a comment.
     pub detail: Option<Sealed>,
 }
 
-impl KeptRevision {
-    pub(crate) fn new(config: Arc<RealmConfig>, origin: Option<Origin>) -> Self {
+impl StoredRevision {
+    pub(crate) fn new(config: Arc<RealmConfig>, origin: Option<RevisionOrigin>) -> Self {
         // Serialisation cannot fail: all map keys are strings.
-        let size = serde_json::to_vec(&config).map_or(MOST_BYTES, |json| json.len() as u64);
+        let size = serde_json::to_vec(&config).map_or(MAX_TOTAL_BYTES, |json| json.len() as u64);
         Self { config, size, origin }
     }
 }
 
 /// The oldest revisions that are over the bounds; never the newest.
-pub(crate) fn surplus(kept: &OrdMap<Revision, KeptRevision>) -> Vec<Revision> {
+pub(crate) fn surplus(kept: &OrdMap<Revision, StoredRevision>) -> Vec<Revision> {
     let mut bytes = 0_u64;
     let mut surplus = Vec::new();
     for (place, (revision, one)) in kept.iter().rev().enumerate() {
         bytes = bytes.saturating_add(one.size);
-        if place > 0 && (place >= MOST_REVISIONS || bytes > MOST_BYTES) {
+        if place > 0 && (place >= MAX_REVISIONS || bytes > MAX_TOTAL_BYTES) {
             surplus.push(*revision);
         }
     }

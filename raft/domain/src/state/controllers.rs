@@ -3,7 +3,7 @@
 
 use crate::directory::DistinguishedName;
 use crate::types::time::Timestamp;
-use passquorum_rules::controller::published::Version;
+use passquorum_rules::controller::published::RulesVersion;
 use passquorum_rules::controller::report::{self, AgentReport};
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -14,7 +14,7 @@ pub struct DomainStatus {
     /// The object that holds the rules.
     pub container: DistinguishedName,
     /// The rules that the leader wrote last.
-    pub version: Option<Version>,
+    pub version: Option<RulesVersion>,
     /// When the leader signed them.
     pub issued: Option<Timestamp>,
     /// Why the leader cannot write the present rules, or cannot list the controllers.
@@ -34,7 +34,7 @@ impl DomainStatus {
 pub struct ControllerStatus {
     /// Its DNS name.
     pub name: String,
-    pub enforcement: Enforcement,
+    pub enforcement: EnforcementStatus,
     pub agent_runs: bool,
     /// What its agent reports, and why there is no proof.
     pub problems: Vec<String>,
@@ -42,7 +42,7 @@ pub struct ControllerStatus {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Enforcement {
+pub enum EnforcementStatus {
     /// It refused a password by the present rules and accepted another.
     Enforces,
     OldRules,
@@ -52,7 +52,7 @@ pub enum Enforcement {
     NotProved,
 }
 
-impl Enforcement {
+impl EnforcementStatus {
     pub const ALL: [Self; 5] =
         [Self::Enforces, Self::OldRules, Self::DoesNotEnforce, Self::RefusesEverything, Self::NotProved];
 
@@ -69,7 +69,7 @@ impl Enforcement {
     }
 }
 
-impl fmt::Display for Enforcement {
+impl fmt::Display for EnforcementStatus {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Enforces => "enforces the password rules",
@@ -87,12 +87,12 @@ pub struct ControllerObservation {
     pub name: String,
     pub report: Option<AgentReport>,
     /// Its answers to the probe, or why there are none. `None` if the leader is not to ask.
-    pub answers: Option<Result<Answers, String>>,
+    pub answers: Option<Result<ProbeResults, String>>,
 }
 
 /// Which passwords of the probe a controller accepted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Answers {
+pub struct ProbeResults {
     pub acceptable: bool,
     pub unacceptable: bool,
     pub has_version: bool,
@@ -100,13 +100,13 @@ pub struct Answers {
 }
 
 /// The most problems of one controller, and the most characters of one. An agent's text goes into the log.
-const MOST_PROBLEMS: usize = 5;
-const LONGEST_PROBLEM: usize = 400;
+const MAX_PROBLEMS: usize = 5;
+const MAX_PROBLEM_LEN: usize = 400;
 
 impl ControllerObservation {
     /// The controller's own answers count first. The report counts only where they prove nothing.
     #[must_use]
-    pub fn judged(self, present: &Version, now: Timestamp) -> ControllerStatus {
+    pub fn judged(self, present: &RulesVersion, now: Timestamp) -> ControllerStatus {
         let report = self.report.as_ref();
         let answers = self.answers.clone().and_then(Result::ok);
         let proof = answers.filter(|answers| answers.acceptable && !answers.unacceptable);
@@ -114,25 +114,27 @@ impl ControllerObservation {
             .filter(|report| report.filter_is_active != Some(false))
             .and_then(|one| one.version.as_ref());
         let enforcement = match (answers, proof, reported) {
-            (_, Some(Answers { has_version: true, .. }), _) => Enforcement::Enforces,
-            (_, Some(_), _) => Enforcement::OldRules,
-            (Some(Answers { acceptable: false, .. }), ..) => Enforcement::RefusesEverything,
+            (_, Some(ProbeResults { has_version: true, .. }), _) => EnforcementStatus::Enforces,
+            (_, Some(_), _) => EnforcementStatus::OldRules,
+            (Some(ProbeResults { acceptable: false, .. }), ..) => EnforcementStatus::RefusesEverything,
             // Samba is known to ask its check when it validates a password. For Windows that is open.
-            (Some(_), ..) if report.is_some_and(|report| report.is_samba) => Enforcement::DoesNotEnforce,
-            (.., None) => Enforcement::DoesNotEnforce,
-            (.., Some(version)) if version != present => Enforcement::OldRules,
-            (.., Some(_)) => Enforcement::NotProved,
+            (Some(_), ..) if report.is_some_and(|report| report.is_samba) => {
+                EnforcementStatus::DoesNotEnforce
+            }
+            (.., None) => EnforcementStatus::DoesNotEnforce,
+            (.., Some(version)) if version != present => EnforcementStatus::OldRules,
+            (.., Some(_)) => EnforcementStatus::NotProved,
         };
         let is_recent = |report: &AgentReport| {
-            (now.0 / 1000).saturating_sub(report.written) < 2 * report::EVERY.as_secs()
+            (now.0 / 1000).saturating_sub(report.written) < 2 * report::REPORT_INTERVAL.as_secs()
         };
         let reports_running = || report.is_some_and(|report| report.runs && is_recent(report));
         let agent_runs = proof.map_or_else(reports_running, |proof| proof.agent_runs);
         let unasked = self.answers.and_then(Result::err);
         let problems = unasked.iter().chain(report.into_iter().flat_map(|report| &report.problems));
         let plain =
-            |problem: &String| problem.chars().filter(|c| !c.is_control()).take(LONGEST_PROBLEM).collect();
-        let problems = problems.take(MOST_PROBLEMS).map(plain).collect();
+            |problem: &String| problem.chars().filter(|c| !c.is_control()).take(MAX_PROBLEM_LEN).collect();
+        let problems = problems.take(MAX_PROBLEMS).map(plain).collect();
         ControllerStatus { name: self.name, enforcement, agent_runs, problems }
     }
 }
@@ -141,7 +143,7 @@ impl ControllerObservation {
 mod tests {
     use super::*;
 
-    fn version(text: &str) -> Version {
+    fn version(text: &str) -> RulesVersion {
         serde_json::from_value(text.into()).unwrap()
     }
 
@@ -164,8 +166,8 @@ mod tests {
         report: Option<AgentReport>,
         accepted: Option<[bool; 4]>,
         hours: u64,
-    ) -> (Enforcement, bool) {
-        let answers = accepted.map(|[acceptable, unacceptable, has_version, agent_runs]| Answers {
+    ) -> (EnforcementStatus, bool) {
+        let answers = accepted.map(|[acceptable, unacceptable, has_version, agent_runs]| ProbeResults {
             acceptable,
             unacceptable,
             has_version,
@@ -181,22 +183,22 @@ mod tests {
     #[test]
     fn a_controllers_answers_count_more_than_its_agents_report() {
         let by = |accepted| judged(true, report(Some("new"), Some(true)), Some(accepted), 0);
-        assert_eq!(by([true, false, true, true]), (Enforcement::Enforces, true));
-        assert_eq!(by([true, false, true, false]), (Enforcement::Enforces, false));
-        assert_eq!(by([true, false, false, true]).0, Enforcement::OldRules);
-        assert_eq!(by([true; 4]).0, Enforcement::DoesNotEnforce);
-        assert_eq!(by([false; 4]).0, Enforcement::RefusesEverything);
+        assert_eq!(by([true, false, true, true]), (EnforcementStatus::Enforces, true));
+        assert_eq!(by([true, false, true, false]), (EnforcementStatus::Enforces, false));
+        assert_eq!(by([true, false, false, true]).0, EnforcementStatus::OldRules);
+        assert_eq!(by([true; 4]).0, EnforcementStatus::DoesNotEnforce);
+        assert_eq!(by([false; 4]).0, EnforcementStatus::RefusesEverything);
     }
 
     #[test]
     fn a_windows_controller_that_accepts_everything_and_a_silent_one_are_judged_by_their_reports() {
         for (is_samba, accepted) in [(false, Some([true; 4])), (true, None)] {
             let by = |report, hours| judged(is_samba, report, accepted, hours);
-            assert_eq!(by(report(Some("new"), None), 1), (Enforcement::NotProved, true));
-            assert_eq!(by(report(Some("new"), None), 2), (Enforcement::NotProved, false));
-            assert_eq!(by(report(Some("old"), None), 0).0, Enforcement::OldRules);
+            assert_eq!(by(report(Some("new"), None), 1), (EnforcementStatus::NotProved, true));
+            assert_eq!(by(report(Some("new"), None), 2), (EnforcementStatus::NotProved, false));
+            assert_eq!(by(report(Some("old"), None), 0).0, EnforcementStatus::OldRules);
             for without in [None, report(None, None), report(Some("new"), Some(false))] {
-                assert_eq!(by(without, 0).0, Enforcement::DoesNotEnforce);
+                assert_eq!(by(without, 0).0, EnforcementStatus::DoesNotEnforce);
             }
         }
     }

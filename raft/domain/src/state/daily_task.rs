@@ -15,8 +15,8 @@ use crate::policy::ManagementPolicy;
 use crate::policy::enforcement::ReminderRule;
 use crate::policy::password_policy::PasswordPolicy;
 use crate::policy::profile::RequirementsDigest;
-use crate::types::document::Document;
-use crate::types::ids::{ConnectionId, KeyedHash, MailId, PolicyId};
+use crate::types::document::JsonDocument;
+use crate::types::ids::{ConnectionId, EmailId, KeyedHash, PolicyId};
 use crate::types::sealed::Sealed;
 use crate::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -113,7 +113,7 @@ impl DailyTask {
 
     /// The id of the mail to one user in one run.
     #[must_use]
-    pub fn mail(self, run: u64, subject: KeyedHash) -> MailId {
+    pub fn mail(self, run: u64, subject: KeyedHash) -> EmailId {
         let mut hasher = Sha256::new();
         hasher.update(self.name());
         hasher.update(self.connection().map_or([0; 16], |connection| *connection.0.as_bytes()));
@@ -121,7 +121,7 @@ impl DailyTask {
         hasher.update(subject.0);
         let mut bytes = [0; 16];
         bytes.iter_mut().zip(hasher.finalize()).for_each(|(to, from)| *to = from);
-        MailId::of_a_task(bytes)
+        EmailId::of_a_task(bytes)
     }
 }
 
@@ -174,12 +174,12 @@ pub struct TaskPlan {
     /// The end of the covered period, inclusive.
     pub until: Timestamp,
     /// The policies whose users are invited, and since when.
-    pub rounds: BTreeMap<PolicyId, Round>,
+    pub rounds: BTreeMap<PolicyId, InvitationRound>,
 }
 
 /// Since when a policy invites its users.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Round {
+pub struct InvitationRound {
     /// The invitation time for users who had not registered by then.
     pub since: Timestamp,
     /// The policy's requirements for a profile when they were last seen to change.
@@ -190,16 +190,16 @@ pub struct Round {
 
 /// Why a user has to act on their profile.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Lack {
+pub enum ProfileGap {
     /// The user has no profile.
-    Profile,
+    Missing,
     /// The profile does not satisfy the policy.
-    Update,
+    Outdated,
 }
 
 /// The mail that a user gets about a missing or outdated profile.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Call {
+pub enum ProfileNoticeKind {
     Invitation,
     Reminder,
 }
@@ -226,13 +226,13 @@ impl TaskCount {
     }
 }
 
-impl Round {
+impl InvitationRound {
     /// The invitation time for an account created at `created`.
     #[must_use]
-    pub fn invites_at(&self, lack: Lack, created: Timestamp) -> Timestamp {
+    pub fn invites_at(&self, lack: ProfileGap, created: Timestamp) -> Timestamp {
         let began = match lack {
-            Lack::Profile => self.since,
-            Lack::Update => self.since.max(self.changed),
+            ProfileGap::Missing => self.since,
+            ProfileGap::Outdated => self.since.max(self.changed),
         };
         began.max(created)
     }
@@ -240,9 +240,9 @@ impl Round {
 
 impl TaskPlan {
     /// Younger accounts are left to the next run: a controller may not know them yet, or its clock may be behind.
-    pub const SETTLING: Span = Span::hours(1);
+    pub const MIN_ACCOUNT_AGE: Span = Span::hours(1);
     /// How far into the future a run can reach. The next run always comes within a week.
-    const MOST_AHEAD: Span = Span::hours(8 * 24);
+    const MAX_LOOKAHEAD: Span = Span::hours(8 * 24);
 
     /// Plans the next run. For registration it returns `None` until the clock has passed the end of the last run, so
     /// that no user is invited twice. A last run that reaches too far ahead was planned by a wrong clock, possibly
@@ -253,9 +253,9 @@ impl TaskPlan {
     #[must_use]
     pub fn next(task: DailyTask, last: Option<&Self>, now: Timestamp, config: &RealmConfig) -> Option<Self> {
         let number = last.map_or(1, |last| last.number.saturating_add(1));
-        let last = last.filter(|last| last.until <= now.plus(Self::MOST_AHEAD));
+        let last = last.filter(|last| last.until <= now.plus(Self::MAX_LOOKAHEAD));
         let after = last.map_or(Timestamp(0), |last| last.until);
-        let settled = now.minus(Self::SETTLING);
+        let settled = now.minus(Self::MIN_ACCOUNT_AGE);
         let until = match task {
             DailyTask::Registration(_) => Some(settled).filter(|until| *until > after)?,
             DailyTask::Statistics
@@ -271,9 +271,9 @@ impl TaskPlan {
             let requirements = RequirementsDigest::for_invitations(policy);
             let round = match last.and_then(|last| last.rounds.get(&policy.id)) {
                 Some(round) if round.requirements == requirements => *round,
-                Some(round) => Round { requirements, changed: until, ..*round },
+                Some(round) => InvitationRound { requirements, changed: until, ..*round },
                 None if policy.enforcement.registration.is_some() => {
-                    Round { since: until, requirements, changed: until }
+                    InvitationRound { since: until, requirements, changed: until }
                 }
                 None => return None,
             };
@@ -298,12 +298,12 @@ impl TaskPlan {
     /// The mail for a user who is invited at this moment. If several are due, the invitation comes first, and
     /// missed reminders become one.
     #[must_use]
-    pub fn call(&self, rule: &ReminderRule, invited_at: Timestamp) -> Option<Call> {
+    pub fn call(&self, rule: &ReminderRule, invited_at: Timestamp) -> Option<ProfileNoticeKind> {
         let mut reminders = rule.days.iter().map(|days| invited_at.plus(days_of(*days)));
         if self.has(invited_at) {
-            Some(Call::Invitation)
+            Some(ProfileNoticeKind::Invitation)
         } else {
-            reminders.any(|at| self.has(at)).then_some(Call::Reminder)
+            reminders.any(|at| self.has(at)).then_some(ProfileNoticeKind::Reminder)
         }
     }
 
@@ -322,9 +322,10 @@ fn days_of(days: u16) -> Span {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum TaskStep {
     /// An operator requests a run.
-    Ask,
+    #[serde(rename = "Ask")]
+    Request,
     /// The next run starts; refused if it has started already, or the last one has not ended.
-    Begin(Document<TaskPlan>),
+    Begin(JsonDocument<TaskPlan>),
     /// The run advances past some users; refused if its place is not the one that the proposing node saw.
     Advance(Box<TaskAdvance>),
     /// The run cannot go on now; a stable code says why.
@@ -335,7 +336,7 @@ pub enum TaskStep {
         /// The results since the last step.
         counted: TaskCount,
         /// The result of the statistics task; `None` for other tasks.
-        statistics: Option<Document<UserStatistics>>,
+        statistics: Option<JsonDocument<UserStatistics>>,
     },
 }
 
@@ -349,23 +350,23 @@ pub struct TaskAdvance {
     pub to: KeyedHash,
     /// The results for the users in between.
     pub counted: TaskCount,
-    /// The mails to them, [`TaskAdvance::MAX_MAILS`] at most.
-    pub mails: Vec<TaskMail>,
+    /// The mails to them, [`TaskAdvance::MAX_EMAILS`] at most.
+    pub mails: Vec<TaskEmail>,
 }
 
 impl TaskAdvance {
     /// The maximum number of mails in one step.
-    pub const MAX_MAILS: usize = 16;
+    pub const MAX_EMAILS: usize = 16;
     /// A task may fill the outbox up to this many waiting mails. The rest is reserved for interactive use.
-    pub const ROOM: usize = 400;
+    pub const OUTBOX_QUOTA: usize = 400;
 }
 
 /// A mail to a user in a run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct TaskMail {
+pub struct TaskEmail {
     /// The user.
     pub subject: KeyedHash,
-    /// The sealed [`crate::mail::Mail`]; its id is [`DailyTask::mail`].
+    /// The sealed [`crate::email::EmailMessage`]; its id is [`DailyTask::mail`].
     pub content: Sealed,
     /// When it expires.
     pub not_after: Timestamp,
@@ -395,7 +396,7 @@ pub struct UserStatistics {
 }
 
 impl UserStatistics {
-    const MOST_DAYS: usize = 366;
+    const MAX_TREND_DAYS: usize = 366;
 
     /// The users whom some policy serves, each once.
     #[must_use]
@@ -411,7 +412,7 @@ impl UserStatistics {
             let day = |at: Timestamp| at.0 / Span::days(1).0;
             trend.retain(|(at, _)| day(*at) < day(self.counted_at));
             trend.push((self.counted_at, self.served()));
-            trend.drain(..trend.len().saturating_sub(Self::MOST_DAYS));
+            trend.drain(..trend.len().saturating_sub(Self::MAX_TREND_DAYS));
         }
         Self { trend, ..self }
     }

@@ -3,18 +3,18 @@
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The name of a drill: 1 to [`DrillName::MAX`] of `a` to `z`, `0` to `9` and `-`.
+/// The name of a drill: 1 to [`DrillName::MAX_LEN`] of `a` to `z`, `0` to `9` and `-`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
 pub struct DrillName(String);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("use 1 to {} small letters, digits and hyphens for the name of a drill", DrillName::MAX)]
-pub struct InvalidDrillName;
+#[error("use 1 to {} small letters, digits and hyphens for the name of a drill", DrillName::MAX_LEN)]
+pub struct ParseDrillNameError;
 
 impl DrillName {
     /// The longest name.
-    pub const MAX: usize = 40;
+    pub const MAX_LEN: usize = 40;
 
     #[must_use]
     pub fn as_str(&self) -> &str {
@@ -23,12 +23,12 @@ impl DrillName {
 }
 
 impl TryFrom<String> for DrillName {
-    type Error = InvalidDrillName;
+    type Error = ParseDrillNameError;
 
-    fn try_from(text: String) -> Result<Self, InvalidDrillName> {
-        let fits = (1..=Self::MAX).contains(&text.len())
+    fn try_from(text: String) -> Result<Self, ParseDrillNameError> {
+        let fits = (1..=Self::MAX_LEN).contains(&text.len())
             && text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-'));
-        if fits { Ok(Self(text)) } else { Err(InvalidDrillName) }
+        if fits { Ok(Self(text)) } else { Err(ParseDrillNameError) }
     }
 }
 
@@ -50,11 +50,11 @@ mod tests {
 
     #[test]
     fn a_name_is_short_and_plain() {
-        for good in ["kill-leader", "a", &"x".repeat(DrillName::MAX)] {
+        for good in ["kill-leader", "a", &"x".repeat(DrillName::MAX_LEN)] {
             assert_eq!(DrillName::try_from(good.to_owned()).unwrap().as_str(), good);
         }
-        for bad in ["", "Kill", "a b", "a\n", "<b>", "é", &"x".repeat(DrillName::MAX + 1)] {
-            assert_eq!(DrillName::try_from(bad.to_owned()), Err(InvalidDrillName), "{bad}");
+        for bad in ["", "Kill", "a b", "a\n", "<b>", "é", &"x".repeat(DrillName::MAX_LEN + 1)] {
+            assert_eq!(DrillName::try_from(bad.to_owned()), Err(ParseDrillNameError), "{bad}");
         }
     }
 }

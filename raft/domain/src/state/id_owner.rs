@@ -3,7 +3,7 @@
 //!
 //! Invariant: neither an owner nor a naming root's directory changes once it is recorded.
 
-use super::State;
+use super::RealmState;
 use crate::config::{DomainConnection, RealmConfig};
 use crate::directory::{DirectoryId, ObjectGuid};
 use crate::types::ids::{KeyedHash, Revision};
@@ -45,7 +45,7 @@ pub struct SharedId {
     pub subjects: Vec<KeyedHash>,
 }
 
-impl State {
+impl RealmState {
     /// The directory in the stored keys of a connection's users. A new naming root joins the directory of one that it is nested with, so
     /// that no key changes when a connection comes or goes.
     #[must_use]

@@ -9,7 +9,7 @@ use std::fmt;
 /// What a node is in the realm.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Role {
+pub enum NodeRole {
     /// Votes, may lead, holds keys.
     Voter,
     /// Read-only, holds keys: for remote sites.
@@ -18,7 +18,7 @@ pub enum Role {
     DmzLearner,
 }
 
-impl Role {
+impl NodeRole {
     /// Whether a node of this role receives a wrap of the realm key.
     #[must_use]
     pub fn holds_keys(self) -> bool {
@@ -35,14 +35,14 @@ impl Role {
         }
     }
 
-    /// Reads [`Role::as_str`] back.
+    /// Reads [`NodeRole::as_str`] back.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         [Self::Voter, Self::SiteLearner, Self::DmzLearner].into_iter().find(|role| role.as_str() == text)
     }
 }
 
-impl fmt::Display for Role {
+impl fmt::Display for NodeRole {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.as_str())
     }
@@ -69,7 +69,7 @@ pub struct Instance {
     pub id: NodeId,
     /// What the operator called it; at most 100 characters.
     pub name: String,
-    pub role: Role,
+    pub role: NodeRole,
     /// `host:port` where peers reach it over mutual TLS.
     pub cluster_address: String,
     /// `https://host:port` where browsers and the API reach it.

@@ -52,20 +52,20 @@ impl fmt::Display for LabelKey {
 pub struct Label {
     /// Grows with each label write of the realm, so a value never comes back under an old revision.
     pub revision: u64,
-    /// At most [`Label::MAX`] bytes.
+    /// At most [`Label::MAX_VALUE_BYTES`] bytes.
     pub value: Blob,
 }
 
 impl Label {
     /// The most bytes that a value may have.
-    pub const MAX: usize = 64 * 1024;
+    pub const MAX_VALUE_BYTES: usize = 64 * 1024;
     /// The space that the state needs for a label besides its key and value, rounded up.
-    const AROUND: usize = 100;
+    const OVERHEAD_BYTES: usize = 100;
 
     /// Bytes that a label takes in the state.
     #[must_use]
     pub fn size(key: &LabelKey, value: &Blob) -> usize {
-        Self::AROUND + key.0.len() + value.as_bytes().len()
+        Self::OVERHEAD_BYTES + key.0.len() + value.as_bytes().len()
     }
 }
 

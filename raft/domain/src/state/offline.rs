@@ -1,6 +1,6 @@
 //! What the realm keeps for offline reset: its keys, the revoked computers, and which challenges it has answered.
 
-use super::State;
+use super::RealmState;
 use crate::directory::ObjectGuid;
 use crate::types::ids::KeyedHash;
 use crate::types::sealed::Sealed;
@@ -8,11 +8,11 @@ use crate::types::time::{Span, Timestamp};
 use imbl::OrdMap;
 use passquorum_offline::challenge_state;
 use passquorum_offline::keys::PublicKey;
-use passquorum_offline::record::Offer;
+use passquorum_offline::record::OfflineOffer;
 use serde::{Deserialize, Serialize};
 
 /// No computer accepts a response for longer than this after it made the challenge, with room for the nodes' clocks.
-pub const CHALLENGE_LIFE: Span = Span::minutes(challenge_state::LIFE / 60 + 5);
+pub const CHALLENGE_LIFETIME: Span = Span::minutes(challenge_state::CHALLENGE_TTL_SECS / 60 + 5);
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OfflineKey {
@@ -44,7 +44,7 @@ pub struct OfflineKeys {
 
 /// A response, for the run that asked for it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct KeptResponse {
+pub struct StoredResponse {
     pub challenge: KeyedHash,
     pub response: Sealed,
     pub until: Timestamp,
@@ -84,25 +84,25 @@ pub enum OfflineChange {
 
 /// Why the realm does not answer a challenge.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Unanswerable {
-    Answered,
+pub enum ChallengeRefusal {
+    AlreadyUsed,
     Revoked,
     UnknownKey,
     Closed { until: Timestamp },
 }
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Offline {
+pub struct OfflineState {
     pub(super) keys: Option<OfflineKeys>,
     /// When each computer was revoked.
     pub(super) revoked: OrdMap<ObjectGuid, Timestamp>,
     /// The realm's key of each challenge that was answered.
     pub(super) answered: OrdMap<KeyedHash, PublicKey>,
     /// By keyed hash of the run.
-    pub(super) responses: OrdMap<KeyedHash, KeptResponse>,
+    pub(super) responses: OrdMap<KeyedHash, StoredResponse>,
 }
 
-impl Offline {
+impl OfflineState {
     /// The oldest first.
     #[must_use]
     pub fn keys(&self) -> &[OfflineKey] {
@@ -146,36 +146,36 @@ impl Offline {
     }
 
     #[must_use]
-    pub fn response_for(&self, run: KeyedHash, now: Timestamp) -> Option<&KeptResponse> {
+    pub fn response_for(&self, run: KeyedHash, now: Timestamp) -> Option<&StoredResponse> {
         self.responses.get(&run).filter(|kept| now < kept.until)
     }
 
     #[must_use]
-    pub fn obstacle(&self, challenge: &ChallengeRef, now: Timestamp) -> Option<Unanswerable> {
+    pub fn obstacle(&self, challenge: &ChallengeRef, now: Timestamp) -> Option<ChallengeRefusal> {
         if self.revoked.contains_key(&challenge.computer) {
-            Some(Unanswerable::Revoked)
+            Some(ChallengeRefusal::Revoked)
         } else if self.key(challenge.key).is_none() {
-            Some(Unanswerable::UnknownKey)
+            Some(ChallengeRefusal::UnknownKey)
         } else if self.answered.contains_key(&challenge.hash) {
-            Some(Unanswerable::Answered)
+            Some(ChallengeRefusal::AlreadyUsed)
         } else {
-            self.closed_until(now).map(|until| Unanswerable::Closed { until })
+            self.closed_until(now).map(|until| ChallengeRefusal::Closed { until })
         }
     }
 }
 
-impl State {
+impl RealmState {
     #[must_use]
-    pub fn offline(&self) -> &Offline {
+    pub fn offline(&self) -> &OfflineState {
         &self.offline
     }
 
     /// What the realm publishes for computers, while offline reset is on.
     #[must_use]
-    pub fn offline_offer(&self) -> Option<Offer> {
+    pub fn offline_offer(&self) -> Option<OfflineOffer> {
         let general = &self.config()?.general;
         general.offline_domain().filter(|_| !self.offline.needs_key())?;
-        Some(Offer {
+        Some(OfflineOffer {
             key: self.offline.offered()?,
             origin: general.offline.address.clone().map(String::from),
         })

@@ -2,18 +2,18 @@
 //! nothing.
 
 use crate::authentication::lockout::AttemptVerdict;
-use crate::config::{InvalidField, Problem};
+use crate::config::{ConfigProblem, InvalidField};
 use crate::types::error_code::ErrorCode;
 use crate::types::ids::{NodeId, Revision};
 use crate::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 
 /// How a committed command ended.
-pub type Outcome = Result<Effect, Rejection>;
+pub type CommandOutcome = Result<CommandEffect, Rejection>;
 
 /// What a command did.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Effect {
+pub enum CommandEffect {
     /// The command was done; there is nothing more to say.
     Done,
     /// A node was admitted under this id.
@@ -43,7 +43,7 @@ pub enum Rejection {
     },
     /// The change is invalid. Holds the problems as messages.
     #[error("the configuration would not be valid ({} problems)", .0.len())]
-    InvalidConfig(Vec<Problem>),
+    InvalidConfig(Vec<ConfigProblem>),
     /// The token is unknown, expired or used.
     #[error("the token is unknown, expired or used")]
     TokenInvalid,

@@ -7,12 +7,12 @@
 //! that, each value that is sealed under an older key is sealed again. Sealed values name their generation, so they
 //! show what is left to do, and no other record of the progress exists.
 
-use crate::config::{DirectoryEndpoint, Fault, HistoryDatabase, InvalidField, RealmConfig};
-use crate::mail::MailServer;
-use crate::state::State;
+use crate::config::{DirectoryEndpoint, HistoryDatabase, InvalidField, RealmConfig, ValidationError};
+use crate::email::SmtpServer;
+use crate::state::RealmState;
 use crate::state::offline::OfflineKey;
 use crate::types::ids::NodeId;
-use crate::types::sealed::{Purpose, Sealed};
+use crate::types::sealed::{KeyPurpose, Sealed};
 use crate::types::time::{Span, Timestamp};
 use crate::webhook::Webhook;
 use serde::{Deserialize, Serialize};
@@ -54,7 +54,7 @@ pub struct OlderKey {
 
 /// How many values of the state a generation seals.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Uses {
+pub struct KeyUseCounts {
     /// Values that are sealed again after a rotation.
     pub to_reseal: u64,
     /// Details of audit records, which cannot be resealed since the hash chain covers them, and what bulk tasks keep.
@@ -66,9 +66,9 @@ impl RealmKeys {
     /// behind the log, and not ready to serve.
     pub const CONFIRM_TIMEOUT: Span = Span::minutes(2);
     /// A key stays at least this long after it sealed last, since sessions and requests under way may still need it.
-    pub const KEEP: Span = Span::hours(24);
+    pub const MIN_RETENTION: Span = Span::hours(24);
     /// The maximum number of older keys. At this limit, rotation is refused until one is retired.
-    pub const MOST_OLDER: usize = 64;
+    pub const MAX_OLDER_KEYS: usize = 64;
 
     /// The keys of a new realm.
     #[must_use]
@@ -93,7 +93,7 @@ impl RealmKeys {
     /// Whether there is room for a new key besides those that are kept.
     #[must_use]
     pub fn has_room(&self) -> bool {
-        self.older.len() < Self::MOST_OLDER
+        self.older.len() < Self::MAX_OLDER_KEYS
     }
 
     /// Whether the next key is to be used though not every holder has confirmed it.
@@ -106,17 +106,17 @@ impl RealmKeys {
 /// A sealed value of the state, and its binding.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SealedValue<'a> {
-    pub purpose: Purpose,
+    pub purpose: KeyPurpose,
     pub context: Vec<u8>,
     pub sealed: &'a Sealed,
 }
 
-impl State {
+impl RealmState {
     /// Every sealed value that can be sealed again, except credentials: they are too many to take one by one. A value
     /// in several revisions of the configuration occurs several times.
     pub fn sealed_values(&self) -> impl Iterator<Item = SealedValue<'_>> {
         let authority = self.realm.iter().map(|realm| SealedValue {
-            purpose: Purpose::AuthorityKey,
+            purpose: KeyPurpose::AuthorityKey,
             context: realm.id.0.as_bytes().to_vec(),
             sealed: &realm.authority_key,
         });
@@ -124,44 +124,50 @@ impl State {
         let passwords = configs.flat_map(|config| &config.connections).filter_map(|connection| {
             let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { return None };
             Some(SealedValue {
-                purpose: Purpose::ServiceAccount,
+                purpose: KeyPurpose::ServiceAccount,
                 context: connection.id.0.as_bytes().to_vec(),
                 sealed: &ldaps.bind_password,
             })
         });
         let origins = self.revisions.values().filter_map(|kept| kept.origin.as_ref()?.detail.as_ref());
-        let notes =
-            origins.map(|sealed| SealedValue { purpose: Purpose::AuditDetail, context: Vec::new(), sealed });
+        let notes = origins.map(|sealed| SealedValue {
+            purpose: KeyPurpose::AuditDetail,
+            context: Vec::new(),
+            sealed,
+        });
         let configs = self.config.iter().chain(self.revisions.values().map(|kept| &kept.config));
         let servers =
             configs.filter_map(|config| config.general.mail.as_ref()).flat_map(|mail| &mail.servers);
         let accounts = servers.filter_map(|server| {
             let login = server.login.as_ref()?;
-            let context = MailServer::context(&server.host, &login.user, login.oauth.as_ref());
-            Some(SealedValue { purpose: Purpose::MailAccount, context, sealed: &login.password })
+            let context = SmtpServer::context(&server.host, &login.user, login.oauth.as_ref());
+            Some(SealedValue { purpose: KeyPurpose::MailAccount, context, sealed: &login.password })
         });
         let mails = self.outbox.values().filter_map(|mail| {
             let context = mail.id.0.as_bytes().to_vec();
-            Some(SealedValue { purpose: Purpose::Mail, context, sealed: mail.content()? })
+            Some(SealedValue { purpose: KeyPurpose::Mail, context, sealed: mail.content()? })
         });
         let configs = self.config.iter().chain(self.revisions.values().map(|kept| &kept.config));
         let webhooks = configs.flat_map(|config| &config.general.webhooks);
         let webhooks = webhooks.flat_map(Webhook::sealed_values);
-        let webhooks =
-            webhooks.map(|(_, context, sealed)| SealedValue { purpose: Purpose::Webhook, context, sealed });
+        let webhooks = webhooks.map(|(_, context, sealed)| SealedValue {
+            purpose: KeyPurpose::Webhook,
+            context,
+            sealed,
+        });
         let configs = self.config.iter().chain(self.revisions.values().map(|kept| &kept.config));
         let services = configs.flat_map(|config| config.general.service_secrets()).map(|secret| {
-            SealedValue { purpose: Purpose::ServiceSecret, context: secret.context, sealed: secret.sealed }
+            SealedValue { purpose: KeyPurpose::ServiceSecret, context: secret.context, sealed: secret.sealed }
         });
         let configs = self.config.iter().chain(self.revisions.values().map(|kept| &kept.config));
         let databases =
             configs.flat_map(|config| &config.general.history.database).map(|database| SealedValue {
-                purpose: Purpose::ServiceSecret,
+                purpose: KeyPurpose::ServiceSecret,
                 context: database.context(),
                 sealed: &database.password,
             });
         let offline = self.offline.keys().iter().map(|key| SealedValue {
-            purpose: Purpose::OfflineKey,
+            purpose: KeyPurpose::OfflineKey,
             context: OfflineKey::context(key.public),
             sealed: &key.secret,
         });
@@ -171,8 +177,8 @@ impl State {
 
     /// What each generation seals.
     #[must_use]
-    pub fn uses_of_keys(&self) -> BTreeMap<u32, Uses> {
-        let mut uses: BTreeMap<u32, Uses> = BTreeMap::new();
+    pub fn uses_of_keys(&self) -> BTreeMap<u32, KeyUseCounts> {
+        let mut uses: BTreeMap<u32, KeyUseCounts> = BTreeMap::new();
         let distinct: BTreeSet<&Sealed> = self.sealed_values().map(|value| value.sealed).collect();
         for generation in distinct.into_iter().filter_map(Sealed::generation) {
             uses.entry(generation).or_default().to_reseal += 1;
@@ -226,9 +232,9 @@ pub(crate) fn unopenable(keys: &RealmKeys, config: &RealmConfig) -> Vec<InvalidF
     let database = config.general.history.database.iter();
     let database = database
         .filter(|database| database.password.generation().is_some_and(|generation| !keys.has(generation)))
-        .map(|_| HistoryDatabase::PASSWORD.to_owned());
+        .map(|_| HistoryDatabase::PASSWORD_FIELD.to_owned());
     let lost = connections.chain(accounts).chain(secrets).chain(services).chain(database);
-    lost.map(|field| InvalidField { field, fault: Fault::LostKey }).collect()
+    lost.map(|field| InvalidField { field, fault: ValidationError::LostKey }).collect()
 }
 
 /// A configuration with one sealed value replaced; `None` if it does not have that value.

@@ -82,7 +82,7 @@ pub struct Ticket {
 
 impl Ticket {
     /// Closed tickets are remembered this long. Longer than any session lives, so that no id can be used twice.
-    pub const KEEP_CLOSED: Span = Span::hours(24);
+    pub const CLOSED_RETENTION: Span = Span::hours(24);
 
     /// Whether it is open and has not expired.
     #[must_use]

@@ -1,7 +1,7 @@
 //! Join tokens and API tokens. The cluster keeps a keyed hash of the secret, never the secret.
 
 use crate::state::audit::Actor;
-use crate::state::instance::Role;
+use crate::state::instance::NodeRole;
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ApiTokenId, JoinTokenId, KeyedHash, NodeId};
 use crate::types::time::{Span, Timestamp};
@@ -17,7 +17,7 @@ pub struct JoinToken {
     /// Keyed hash of the secret part.
     pub secret: KeyedHash,
     /// The role that the node will have.
-    pub role: Role,
+    pub role: NodeRole,
     /// Not accepted from then on.
     pub expires_at: Timestamp,
     /// The node that used it.
@@ -32,19 +32,19 @@ pub struct TokenRecord {
     pub made_by: Option<Actor>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub made_at: Option<Timestamp>,
-    /// When an API token was last used, to within [`TokenRecord::USE_NOTED_EVERY`].
+    /// When an API token was last used, to within [`TokenRecord::USE_RECORD_INTERVAL`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_used: Option<Timestamp>,
 }
 
 impl TokenRecord {
     /// The minimum time between two recorded uses, so that a busy token causes few writes.
-    pub const USE_NOTED_EVERY: Span = Span::minutes(10);
+    pub const USE_RECORD_INTERVAL: Span = Span::minutes(10);
 
     /// Whether a use at this time is to be noted.
     #[must_use]
     pub fn is_stale(&self, at: Timestamp) -> bool {
-        self.last_used.is_none_or(|last| at.since(last) >= Self::USE_NOTED_EVERY)
+        self.last_used.is_none_or(|last| at.since(last) >= Self::USE_RECORD_INTERVAL)
     }
 }
 
@@ -182,7 +182,7 @@ mod tests {
         let used = TokenRecord { last_used: Some(Timestamp(1_000)), ..TokenRecord::default() };
         assert!(TokenRecord::default().is_stale(Timestamp(0)));
         assert!(!used.is_stale(Timestamp(0)), "a clock that is behind writes nothing");
-        assert!(!used.is_stale(Timestamp(1_000 + TokenRecord::USE_NOTED_EVERY.0 - 1)));
-        assert!(used.is_stale(Timestamp(1_000 + TokenRecord::USE_NOTED_EVERY.0)));
+        assert!(!used.is_stale(Timestamp(1_000 + TokenRecord::USE_RECORD_INTERVAL.0 - 1)));
+        assert!(used.is_stale(Timestamp(1_000 + TokenRecord::USE_RECORD_INTERVAL.0)));
     }
 }

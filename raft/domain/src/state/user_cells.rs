@@ -1,10 +1,10 @@
 //! The cells that each user has. In a large realm they are nearly all of the state, so work on the whole state treats them
 //! apart: it neither sorts nor copies them.
 
-use super::{CellKey, State};
+use super::{CellKey, RealmState};
 
 impl CellKey {
-    /// Whether it is among [`State::user_cell_keys`].
+    /// Whether it is among [`RealmState::user_cell_keys`].
     #[must_use]
     pub fn is_of_a_user(&self) -> bool {
         matches!(
@@ -18,7 +18,7 @@ impl CellKey {
     }
 }
 
-impl State {
+impl RealmState {
     /// The keys of the users' cells, kind by kind. The encoded keys of each kind are in ascending order.
     #[must_use]
     pub fn user_cell_keys(&self) -> [Box<dyn Iterator<Item = CellKey> + Send + '_>; 5] {

@@ -3,7 +3,7 @@
 //! Invariants: a webhook's position only moves forward, and only from the position that the command names. These
 //! commands write no audit record, since each record would cause another delivery.
 
-use super::State;
+use super::RealmState;
 use crate::state::audit::{AuditEvent, AuditRecord};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::WebhookId;
@@ -24,7 +24,7 @@ pub struct WebhookProgress {
     pub failure: Option<WebhookFailure>,
     /// Batches that were started since the last one with a known result, from feature level 7 on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub unfinished: Option<Unfinished>,
+    pub unfinished: Option<UnfinishedBatches>,
     /// The audit's last record when a delivery last failed, from feature level 7 on. It tells a test from an older failure.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub failed_after: Option<u64>,
@@ -32,7 +32,7 @@ pub struct WebhookProgress {
 
 /// Batches without a known result: a batch may have crashed the node that sent it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Unfinished {
+pub struct UnfinishedBatches {
     pub batches: u32,
     /// When the last one was started.
     pub last: Timestamp,
@@ -40,15 +40,15 @@ pub struct Unfinished {
 
 impl WebhookProgress {
     /// After this many unfinished batches, delivery pauses.
-    pub const MOST_UNFINISHED: u32 = 2;
+    pub const MAX_UNFINISHED: u32 = 2;
     /// The length of that pause. The webhook receives the audit in order, so skipping a batch would help neither side.
-    pub const REST: Span = Span::minutes(15);
+    pub const PAUSE_DURATION: Span = Span::minutes(15);
 
     /// Whether delivery is paused.
     #[must_use]
     pub fn is_set_aside(&self, at: Timestamp) -> bool {
         self.unfinished.is_some_and(|unfinished| {
-            unfinished.batches >= Self::MOST_UNFINISHED && at < unfinished.last.plus(Self::REST)
+            unfinished.batches >= Self::MAX_UNFINISHED && at < unfinished.last.plus(Self::PAUSE_DURATION)
         })
     }
 
@@ -63,19 +63,19 @@ impl WebhookProgress {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WebhookFailure {
     /// The latest cause.
-    pub fault: WebhookFault,
+    pub fault: WebhookError,
     pub since: Timestamp,
     /// When delivery succeeded again.
     pub over_at: Option<Timestamp>,
 }
 
 /// The status of a receiver that is gone for good (RFC 9110, 15.5.11).
-const GONE: u16 = 410;
+const STATUS_GONE: u16 = 410;
 
 /// Why a delivery failed. The receiver's response is not stored.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
-pub enum WebhookFault {
+pub enum WebhookError {
     /// No connection.
     #[error("it cannot be reached")]
     Unreachable,
@@ -84,19 +84,22 @@ pub enum WebhookFault {
     Untrusted,
     /// No answer in time.
     #[error("it does not answer in time")]
-    Silent,
+    #[serde(rename = "silent")]
+    Timeout,
     /// No HTTP.
     #[error("it closed the connection, or is not an HTTP server")]
     Broken,
     /// The HTTP status does not indicate success.
-    #[error("it answers {0}{gone}", gone = if *.0 == GONE { ": it is gone for good, so remove this webhook" } else { "" })]
-    Answered(u16),
+    #[error("it answers {0}{gone}", gone = if *.0 == STATUS_GONE { ": it is gone for good, so remove this webhook" } else { "" })]
+    #[serde(rename = "answered")]
+    HttpStatus(u16),
     /// Its secret cannot be opened, or its authorities cannot be used.
     #[error("its secret or its CA certificates cannot be used; enter them again")]
     Unusable,
     /// Nodes crash while they send to it.
     #[error("a node stopped twice before it could record the result; delivery is retried after 15 minutes")]
-    SetAside,
+    #[serde(rename = "set-aside")]
+    Suspended,
     /// A syslog server closed too early, or not at all after the end of a batch.
     #[error(
         "it closes the connection early, or not after the end of TLS; see its log, and let it accept clients without a certificate"
@@ -122,9 +125,10 @@ pub enum WebhookStep {
         to: u64,
     },
     /// The delivery failed.
-    Failed(WebhookFault),
+    Failed(WebhookError),
     /// The leader is starting a delivery.
-    TakenUp,
+    #[serde(rename = "TakenUp")]
+    Started,
 }
 
 impl WebhookStep {
@@ -132,10 +136,10 @@ impl WebhookStep {
     #[must_use]
     pub fn needs(&self) -> FeatureLevel {
         match self {
-            Self::TakenUp | Self::Failed(WebhookFault::SetAside | WebhookFault::Unconfirmed) => {
+            Self::Started | Self::Failed(WebhookError::Suspended | WebhookError::Unconfirmed) => {
                 FeatureLevel::SEVENTH
             }
-            Self::Failed(WebhookFault::NoToken) => FeatureLevel::EIGHTH,
+            Self::Failed(WebhookError::NoToken) => FeatureLevel::EIGHTH,
             Self::Delivered { .. } | Self::Skipped { .. } | Self::Failed(_) => FeatureLevel::START,
         }
     }
@@ -168,7 +172,7 @@ impl WebhookBatch<'_> {
 
 /// A configured webhook with its delivery status.
 #[derive(Debug, PartialEq, Eq)]
-pub struct WebhookStanding<'s> {
+pub struct WebhookStatus<'s> {
     pub webhook: &'s Webhook,
     pub progress: &'s WebhookProgress,
     /// How many records wait for it.
@@ -182,7 +186,7 @@ fn wants(webhook: &Webhook, record: &AuditRecord) -> bool {
         || webhook.events.contains(&record.event.group())
 }
 
-impl State {
+impl RealmState {
     /// A webhook's delivery progress.
     #[must_use]
     pub fn webhook(&self, id: WebhookId) -> Option<&WebhookProgress> {
@@ -190,12 +194,12 @@ impl State {
     }
 
     /// The webhooks with their delivery status, in configuration order.
-    pub fn webhooks(&self) -> impl Iterator<Item = WebhookStanding<'_>> {
+    pub fn webhooks(&self) -> impl Iterator<Item = WebhookStatus<'_>> {
         let webhooks = self.config.iter().flat_map(|config| &config.general.webhooks);
         webhooks.filter_map(move |webhook| {
             let progress = self.webhook(webhook.id)?;
             let waiting = self.audit_after(progress.place).filter(|record| wants(webhook, record)).count();
-            Some(WebhookStanding { webhook, progress, waiting })
+            Some(WebhookStatus { webhook, progress, waiting })
         })
     }
 

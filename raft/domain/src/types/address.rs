@@ -18,9 +18,9 @@ impl From<HostPort> for String {
 }
 
 impl TryFrom<String> for HostPort {
-    type Error = BadAddress;
+    type Error = ParseAddressError;
 
-    fn try_from(text: String) -> Result<Self, BadAddress> {
+    fn try_from(text: String) -> Result<Self, ParseAddressError> {
         text.parse()
     }
 }
@@ -49,13 +49,14 @@ impl fmt::Display for HostPort {
 /// The text is not an address or a URL.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
-pub struct BadAddress(&'static str);
+pub struct ParseAddressError(&'static str);
 
 impl FromStr for HostPort {
-    type Err = BadAddress;
+    type Err = ParseAddressError;
 
-    fn from_str(text: &str) -> Result<Self, BadAddress> {
-        let bad = BadAddress("use HOST:PORT, such as 10.0.0.1:7400, node1.example.com:7400 or [::1]:7400");
+    fn from_str(text: &str) -> Result<Self, ParseAddressError> {
+        let bad =
+            ParseAddressError("use HOST:PORT, such as 10.0.0.1:7400, node1.example.com:7400 or [::1]:7400");
         let (host, port) = text.rsplit_once(':').ok_or(bad)?;
         if port.parse::<u16>().ok().filter(|port| *port != 0).is_none() {
             return Err(bad);
@@ -89,16 +90,16 @@ impl From<SiteUrl> for String {
 }
 
 impl TryFrom<String> for SiteUrl {
-    type Error = BadAddress;
+    type Error = ParseAddressError;
 
-    fn try_from(text: String) -> Result<Self, BadAddress> {
+    fn try_from(text: String) -> Result<Self, ParseAddressError> {
         text.parse()
     }
 }
 
 impl SiteUrl {
     /// The first segments of a node's own paths. A URL with one of them is that of a page, not of the sites.
-    const OWN_SEGMENTS: &str = "admin api health helpdesk logon logon-old metrics openid pmadmin pmhelpdesk pmnewuser \
+    const RESERVED_SEGMENTS: &str = "admin api health helpdesk logon logon-old metrics openid pmadmin pmhelpdesk pmnewuser \
         pmselfservice pmuser pmuseradlds ready self-service static status";
 
     /// The URL, without a slash at the end.
@@ -157,10 +158,11 @@ impl fmt::Display for SiteUrl {
 }
 
 impl FromStr for SiteUrl {
-    type Err = BadAddress;
+    type Err = ParseAddressError;
 
-    fn from_str(text: &str) -> Result<Self, BadAddress> {
-        let bad = BadAddress("use https://HOST or https://HOST:PORT, maybe with a path such as /pwreset");
+    fn from_str(text: &str) -> Result<Self, ParseAddressError> {
+        let bad =
+            ParseAddressError("use https://HOST or https://HOST:PORT, maybe with a path such as /pwreset");
         let (typed, prefix) = at_path(text.trim_end_matches('/').strip_prefix("https://").ok_or(bad)?);
         // Browsers and certificates have an international name in its ASCII form.
         let authority = match typed.is_ascii() {
@@ -178,12 +180,12 @@ impl FromStr for SiteUrl {
         for segment in prefix.split('/').skip(1) {
             let is_plain = segment.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
             if segment.is_empty() || !is_plain || prefix.len() > 64 {
-                return Err(BadAddress(
+                return Err(ParseAddressError(
                     "use at most 64 letters, digits, hyphens and underscores in the path",
                 ));
             }
-            if Self::OWN_SEGMENTS.split(' ').any(|own| own.eq_ignore_ascii_case(segment)) {
-                return Err(BadAddress(
+            if Self::RESERVED_SEGMENTS.split(' ').any(|own| own.eq_ignore_ascii_case(segment)) {
+                return Err(ParseAddressError(
                     "end the URL before the name of a site, such as /self-service or /admin",
                 ));
             }
@@ -195,12 +197,12 @@ impl FromStr for SiteUrl {
 /// An address, or the network of a prefix: `10.0.0.7`, `10.0.0.0/8`, `2001:db8::/32`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
-pub struct Network {
+pub struct IpNetwork {
     address: IpAddr,
     prefix: u8,
 }
 
-impl Network {
+impl IpNetwork {
     /// Whether it contains an address. An IPv4 address in IPv6 form counts as IPv4.
     #[must_use]
     pub fn contains(&self, address: IpAddr) -> bool {
@@ -222,13 +224,13 @@ impl Network {
     }
 }
 
-impl From<IpAddr> for Network {
+impl From<IpAddr> for IpNetwork {
     fn from(address: IpAddr) -> Self {
         Self { address, prefix: Self::longest_prefix(address) }
     }
 }
 
-impl fmt::Display for Network {
+impl fmt::Display for IpNetwork {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.prefix == Self::longest_prefix(self.address) {
             write!(f, "{}", self.address)
@@ -238,11 +240,13 @@ impl fmt::Display for Network {
     }
 }
 
-impl FromStr for Network {
-    type Err = BadAddress;
+impl FromStr for IpNetwork {
+    type Err = ParseAddressError;
 
-    fn from_str(text: &str) -> Result<Self, BadAddress> {
-        let bad = BadAddress("use an IP address or a network, such as 10.0.0.7, 10.0.0.0/8 or 2001:db8::/32");
+    fn from_str(text: &str) -> Result<Self, ParseAddressError> {
+        let bad = ParseAddressError(
+            "use an IP address or a network, such as 10.0.0.7, 10.0.0.0/8 or 2001:db8::/32",
+        );
         let (address, prefix) = text.split_once('/').map_or((text, None), |(one, two)| (one, Some(two)));
         let address: IpAddr = address.parse().map_err(|_| bad)?;
         let longest = Self::longest_prefix(address);
@@ -255,16 +259,16 @@ impl FromStr for Network {
     }
 }
 
-impl From<Network> for String {
-    fn from(network: Network) -> Self {
+impl From<IpNetwork> for String {
+    fn from(network: IpNetwork) -> Self {
         network.to_string()
     }
 }
 
-impl TryFrom<String> for Network {
-    type Error = BadAddress;
+impl TryFrom<String> for IpNetwork {
+    type Error = ParseAddressError;
 
-    fn try_from(text: String) -> Result<Self, BadAddress> {
+    fn try_from(text: String) -> Result<Self, ParseAddressError> {
         text.parse()
     }
 }
@@ -312,7 +316,7 @@ mod tests {
     #[test]
     fn an_address_is_inside_the_networks_that_hold_it() {
         let inside = |network: &str, address: &str| {
-            network.parse::<Network>().unwrap().contains(address.parse().unwrap())
+            network.parse::<IpNetwork>().unwrap().contains(address.parse().unwrap())
         };
         assert!(inside("10.1.2.3", "10.1.2.3") && !inside("10.1.2.3", "10.1.2.4"));
         assert!(inside("10.1.0.0/16", "10.1.255.255") && !inside("10.1.0.0/16", "10.2.0.0"));
@@ -320,10 +324,10 @@ mod tests {
         assert!(inside("2001:db8::/33", "2001:db8:7fff::") && !inside("2001:db8::/33", "2001:db8:8000::"));
         assert!(inside("10.1.2.3", "::ffff:10.1.2.3"), "the same address in IPv6 form");
         for bad in ["", "host", "10.0.0.0/33", "10.0.0.0/", "10.0.0.0/+8", "::/129", "10.0.0.1/8/8"] {
-            assert!(bad.parse::<Network>().is_err(), "{bad}");
+            assert!(bad.parse::<IpNetwork>().is_err(), "{bad}");
         }
         for text in ["10.1.2.3", "10.1.0.0/16", "::1", "2001:db8::/33"] {
-            assert_eq!(text.parse::<Network>().unwrap().to_string(), text);
+            assert_eq!(text.parse::<IpNetwork>().unwrap().to_string(), text);
         }
     }
 }

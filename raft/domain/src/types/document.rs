@@ -1,6 +1,6 @@
 //! Values that are stored with the names of their fields, so that later releases can add fields.
 //!
-//! The binary form of a struct is its fields in order, which can never change once it was written. A [`Document`]
+//! The binary form of a struct is its fields in order, which can never change once it was written. A [`JsonDocument`]
 //! is JSON inside that form. Structs that were in the log and the state from the beginning keep the compact form up
 //! to the first feature level, and are documents above it. A field that was added later exists in documents only
 //! ([`only`]).
@@ -12,9 +12,9 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// A value that is JSON in binary formats too.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Document<T>(pub T);
+pub struct JsonDocument<T>(pub T);
 
-impl<T: Serialize> Serialize for Document<T> {
+impl<T: Serialize> Serialize for JsonDocument<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if serializer.is_human_readable() {
             return self.0.serialize(serializer);
@@ -24,7 +24,7 @@ impl<T: Serialize> Serialize for Document<T> {
     }
 }
 
-impl<'de, T: DeserializeOwned> Deserialize<'de> for Document<T> {
+impl<'de, T: DeserializeOwned> Deserialize<'de> for JsonDocument<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         if deserializer.is_human_readable() {
             return T::deserialize(deserializer).map(Self);
@@ -104,9 +104,9 @@ mod tests {
     #[test]
     fn a_document_keeps_every_field_and_reads_what_had_fewer() {
         let new = New { name: "one".into(), sites: vec!["Berlin".into()], last: 7 };
-        assert_eq!(read::<Document<New>>(&binary(&Document(new.clone()))).0, new);
-        let old = Document(Old { name: "one".into(), last: 7 });
-        assert_eq!(read::<Document<New>>(&binary(&old)).0, New { sites: Vec::new(), ..new });
+        assert_eq!(read::<JsonDocument<New>>(&binary(&JsonDocument(new.clone()))).0, new);
+        let old = JsonDocument(Old { name: "one".into(), last: 7 });
+        assert_eq!(read::<JsonDocument<New>>(&binary(&old)).0, New { sites: Vec::new(), ..new });
         assert_eq!(serde_json::to_string(&old).unwrap(), r#"{"name":"one","last":7}"#);
     }
 }

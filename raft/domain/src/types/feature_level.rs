@@ -54,7 +54,7 @@ impl FeatureLevel {
      nodes with the program that they ran before, run passquorum upgrade finalise, and then take this one",
     code = ErrorCode::UpgradeUnfinished, lowest = FeatureLevel::SIXTH
 )]
-pub struct RealmTooOld(pub FeatureLevel);
+pub struct RealmTooOldError(pub FeatureLevel);
 
 impl Default for FeatureLevel {
     fn default() -> Self {

@@ -48,7 +48,7 @@ uuid_id! {
     /// An API token.
     ApiTokenId;
     /// A mail in the outbox.
-    MailId;
+    EmailId;
     /// A webhook.
     WebhookId;
     /// A credential of a user.
@@ -59,7 +59,7 @@ uuid_id! {
     BulkTaskId;
 }
 
-impl MailId {
+impl EmailId {
     /// The id of a daily task's mail: a version 8 UUID with these bytes. Other mails have random ids.
     #[must_use]
     pub fn of_a_task(bytes: [u8; 16]) -> Self {

@@ -11,7 +11,7 @@ pub struct Language(String);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("this is not a language tag; use one such as en, de or pt-br")]
-pub struct NotALanguage;
+pub struct ParseLanguageError;
 
 impl Language {
     /// English. Every text exists in it.
@@ -60,21 +60,21 @@ impl Language {
 }
 
 impl FromStr for Language {
-    type Err = NotALanguage;
-    fn from_str(text: &str) -> Result<Self, NotALanguage> {
+    type Err = ParseLanguageError;
+    fn from_str(text: &str) -> Result<Self, ParseLanguageError> {
         let tag = text.trim().to_ascii_lowercase();
         let mut parts = tag.split('-');
         let first = parts.next().unwrap_or_default();
         let first_fits = (2..=3).contains(&first.len()) && first.chars().all(|c| c.is_ascii_alphabetic());
         let rest_fits = parts
             .all(|part| (1..=8).contains(&part.len()) && part.chars().all(|c| c.is_ascii_alphanumeric()));
-        if first_fits && rest_fits && tag.len() <= 20 { Ok(Self(tag)) } else { Err(NotALanguage) }
+        if first_fits && rest_fits && tag.len() <= 20 { Ok(Self(tag)) } else { Err(ParseLanguageError) }
     }
 }
 
 impl TryFrom<String> for Language {
-    type Error = NotALanguage;
-    fn try_from(text: String) -> Result<Self, NotALanguage> {
+    type Error = ParseLanguageError;
+    fn try_from(text: String) -> Result<Self, ParseLanguageError> {
         text.parse()
     }
 }

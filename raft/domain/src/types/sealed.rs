@@ -6,26 +6,26 @@ use std::fmt;
 
 /// Bytes sealed (authenticated encryption) under a realm key before they were proposed; only key holders open them.
 ///
-/// They begin with a clear-text header: [`Sealed::FORMAT`] and the key's generation (4 bytes, big endian).
+/// They begin with a clear-text header: [`Sealed::FORMAT_VERSION`] and the key's generation (4 bytes, big endian).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Sealed(pub Blob);
 
 impl Sealed {
     /// The first byte.
-    pub const FORMAT: u8 = 1;
+    pub const FORMAT_VERSION: u8 = 1;
 
     /// The header of a value sealed under this generation of the data key.
     #[must_use]
     pub fn header(generation: u32) -> [u8; 5] {
         let [a, b, c, d] = generation.to_be_bytes();
-        [Self::FORMAT, a, b, c, d]
+        [Self::FORMAT_VERSION, a, b, c, d]
     }
 
     /// The generation of the realm's data key that it was sealed under; `None` if it is no sealed value.
     #[must_use]
     pub fn generation(&self) -> Option<u32> {
         match self.0.as_bytes() {
-            [Self::FORMAT, a, b, c, d, ..] => Some(u32::from_be_bytes([*a, *b, *c, *d])),
+            [Self::FORMAT_VERSION, a, b, c, d, ..] => Some(u32::from_be_bytes([*a, *b, *c, *d])),
             _ => None,
         }
     }
@@ -39,7 +39,7 @@ impl fmt::Debug for Sealed {
 
 /// What a sealed value or a keyed hash is for. Each has a key of its own, derived from the realm key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Purpose {
+pub enum KeyPurpose {
     /// Q&A profiles in the directory; context: `objectGUID`.
     Profile,
     /// Access accounts' passwords; context: connection id.

@@ -20,17 +20,17 @@ pub enum StorageEngine {
      earlier program can open it. Choose sled or no engine (--engine, or storage.engine in node.toml), or first run: passquorum \
      upgrade finalise"
 )]
-pub struct JournalTooEarly(pub FeatureLevel);
+pub struct JournalUnsupportedError(pub FeatureLevel);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use journal or sled")]
-pub struct UnknownEngine;
+pub struct ParseStorageEngineError;
 
 impl StorageEngine {
     /// Refuses an engine that a realm at this level does not allow.
-    pub fn check(self, level: FeatureLevel) -> Result<(), JournalTooEarly> {
+    pub fn check(self, level: FeatureLevel) -> Result<(), JournalUnsupportedError> {
         if self == Self::Journal && level < FeatureLevel::SEVENTH {
-            Err(JournalTooEarly(level))
+            Err(JournalUnsupportedError(level))
         } else {
             Ok(())
         }
@@ -47,10 +47,10 @@ impl fmt::Display for StorageEngine {
 }
 
 impl FromStr for StorageEngine {
-    type Err = UnknownEngine;
+    type Err = ParseStorageEngineError;
 
-    fn from_str(text: &str) -> Result<Self, UnknownEngine> {
+    fn from_str(text: &str) -> Result<Self, ParseStorageEngineError> {
         let is_named = |engine: &Self| engine.to_string().eq_ignore_ascii_case(text.trim());
-        [Self::Journal, Self::Sled].into_iter().find(is_named).ok_or(UnknownEngine)
+        [Self::Journal, Self::Sled].into_iter().find(is_named).ok_or(ParseStorageEngineError)
     }
 }

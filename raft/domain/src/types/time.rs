@@ -61,36 +61,39 @@ impl Span {
 }
 
 /// The units of written spans.
-const UNITS: [(&str, u64); 5] = [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1)];
+const SPAN_UNITS: [(&str, u64); 5] =
+    [("d", 86_400_000), ("h", 3_600_000), ("m", 60_000), ("s", 1000), ("ms", 1)];
 /// Other spellings of the units. Each may end with an s.
-const SPELLINGS: [(&str, &str); 7] =
+const UNIT_ALIASES: [(&str, &str); 7] =
     [("day", "d"), ("hour", "h"), ("hr", "h"), ("minute", "m"), ("min", "m"), ("second", "s"), ("sec", "s")];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("this is not a length of time; use a number with its unit: 90s, 15m, 24h or 30d")]
-pub struct NotASpan;
+pub struct ParseSpanError;
 
 impl fmt::Display for Span {
     /// In the largest unit that needs no fraction: `15m`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (name, unit) =
-            UNITS.iter().find(|(_, unit)| self.0 > 0 && self.0.is_multiple_of(*unit)).unwrap_or(&("s", 1000));
+        let (name, unit) = SPAN_UNITS
+            .iter()
+            .find(|(_, unit)| self.0 > 0 && self.0.is_multiple_of(*unit))
+            .unwrap_or(&("s", 1000));
         write!(f, "{}{name}", self.0 / unit)
     }
 }
 
 impl FromStr for Span {
-    type Err = NotASpan;
-    fn from_str(text: &str) -> Result<Self, NotASpan> {
+    type Err = ParseSpanError;
+    fn from_str(text: &str) -> Result<Self, ParseSpanError> {
         let text = text.trim();
         let end = text.find(|c: char| !c.is_ascii_digit()).unwrap_or(text.len());
         let (number, name) = text.split_at(end);
         let name = name.trim_start().to_lowercase();
-        let spelled = SPELLINGS.iter().find(|(long, _)| *long == name.strip_suffix('s').unwrap_or(&name));
+        let spelled = UNIT_ALIASES.iter().find(|(long, _)| *long == name.strip_suffix('s').unwrap_or(&name));
         let name = spelled.map_or(name.as_str(), |(_, short)| short);
-        let unit = UNITS.iter().find(|(unit, _)| *unit == name).map(|(_, unit)| *unit);
+        let unit = SPAN_UNITS.iter().find(|(unit, _)| *unit == name).map(|(_, unit)| *unit);
         let length = unit.zip(number.parse::<u64>().ok()).and_then(|(unit, number)| number.checked_mul(unit));
-        length.map(Self).ok_or(NotASpan)
+        length.map(Self).ok_or(ParseSpanError)
     }
 }
 
@@ -117,7 +120,7 @@ mod tests {
         }
         for bad in ["", "15", "m", "1.5h", "-1s", "99999999999999999999s", "9999999999999999999d", "1w", "1é"]
         {
-            assert_eq!(bad.parse::<Span>(), Err(NotASpan), "{bad}");
+            assert_eq!(bad.parse::<Span>(), Err(ParseSpanError), "{bad}");
         }
     }
 }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::time::Duration;
 
-const DAY: i64 = 86_400;
+const SECONDS_PER_DAY: i64 = 86_400;
 
 /// Civil times reach the end of the year 9999. A `jiff::Timestamp` ends a day earlier.
 const EPOCH: DateTime = civil::datetime(1970, 1, 1, 0, 0, 0, 0);
@@ -44,7 +44,13 @@ pub fn parse_generalized(text: &str) -> Option<i64> {
     let field = |range: std::ops::Range<usize>| text.get(range)?.parse::<i64>().ok();
     let months = jiff::Span::new().try_months(field(0..4)? * 12 + field(4..6)? - 1).ok()?;
     let month_start = DateTime::ZERO.saturating_add(months).duration_since(EPOCH).as_secs();
-    Some(month_start + (field(6..8)? - 1) * DAY + field(8..10)? * 3600 + field(10..12)? * 60 + field(12..14)?)
+    Some(
+        month_start
+            + (field(6..8)? - 1) * SECONDS_PER_DAY
+            + field(8..10)? * 3600
+            + field(10..12)? * 60
+            + field(12..14)?,
+    )
 }
 
 /// A day in UTC, written as `2026-11-25`.
@@ -54,7 +60,7 @@ pub struct Date(Timestamp);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use a date as year-month-day, such as 2027-03-31")]
-pub struct NotADate;
+pub struct ParseDateError;
 
 impl Date {
     #[must_use]
@@ -75,16 +81,16 @@ impl Date {
 }
 
 impl TryFrom<String> for Date {
-    type Error = NotADate;
+    type Error = ParseDateError;
 
-    fn try_from(text: String) -> Result<Self, NotADate> {
-        parse(&format!("{}T00:00:00Z", text.trim())).map(Self).ok_or(NotADate)
+    fn try_from(text: String) -> Result<Self, ParseDateError> {
+        parse(&format!("{}T00:00:00Z", text.trim())).map(Self).ok_or(ParseDateError)
     }
 }
 
 impl fmt::Display for Date {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&Moment::from(self.0).date)
+        f.write_str(&DateTimeParts::from(self.0).date)
     }
 }
 
@@ -97,14 +103,14 @@ impl From<Date> for String {
 /// The day of the week, from 1 for Monday to 7 for Sunday.
 #[must_use]
 pub fn weekday(at: Timestamp) -> i64 {
-    let days = i64::try_from(at.0 / 1000).unwrap_or(i64::MAX) / DAY;
+    let days = i64::try_from(at.0 / 1000).unwrap_or(i64::MAX) / SECONDS_PER_DAY;
     // The first day of 1970 was a Thursday.
     (days + 3) % 7 + 1
 }
 
 /// An instant as date, weekday and time of day.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Moment {
+pub struct DateTimeParts {
     /// Such as `2026-11-25`.
     pub date: String,
     /// 1 for Monday to 7 for Sunday.
@@ -115,7 +121,7 @@ pub struct Moment {
     pub minute: i64,
 }
 
-impl From<Timestamp> for Moment {
+impl From<Timestamp> for DateTimeParts {
     fn from(at: Timestamp) -> Self {
         let seconds = i64::try_from(at.0 / 1000).unwrap_or(i64::MAX);
         Self {
@@ -150,7 +156,7 @@ mod tests {
     #[test]
     fn a_moment_has_its_day_and_hour() {
         let moment = |text| {
-            let Moment { date, weekday, hour, minute } = parse(text).unwrap().into();
+            let DateTimeParts { date, weekday, hour, minute } = parse(text).unwrap().into();
             (date, weekday, hour, minute)
         };
         assert_eq!(moment("1970-01-01T00:00:00Z"), ("1970-01-01".to_owned(), 4, 0, 0));

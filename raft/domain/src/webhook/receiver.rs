@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-const SYSLOG: &str = "syslog+tls://";
+const SYSLOG_SCHEME: &str = "syslog+tls://";
 /// RFC 5425, 4.1.
 const SYSLOG_PORT: u16 = 6514;
 
@@ -26,8 +26,8 @@ pub struct SyslogUrl {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-#[error("{}; for syslog use syslog+tls://HOST or syslog+tls://HOST:PORT", super::NotAWebhookUrl)]
-pub struct NotAReceiverUrl;
+#[error("{}; for syslog use syslog+tls://HOST or syslog+tls://HOST:PORT", super::ParseWebhookUrlError)]
+pub struct ParseReceiverUrlError;
 
 impl ReceiverUrl {
     #[must_use]
@@ -62,16 +62,16 @@ impl ReceiverUrl {
 }
 
 impl FromStr for ReceiverUrl {
-    type Err = NotAReceiverUrl;
+    type Err = ParseReceiverUrlError;
 
-    fn from_str(text: &str) -> Result<Self, NotAReceiverUrl> {
-        let Some(authority) = text.strip_prefix(SYSLOG) else {
-            return text.parse().map(Self::Http).map_err(|_| NotAReceiverUrl);
+    fn from_str(text: &str) -> Result<Self, ParseReceiverUrlError> {
+        let Some(authority) = text.strip_prefix(SYSLOG_SCHEME) else {
+            return text.parse().map(Self::Http).map_err(|_| ParseReceiverUrlError);
         };
         // Host and port follow the rules of HTTPS.
-        let https: WebhookUrl = format!("https://{authority}").parse().map_err(|_| NotAReceiverUrl)?;
+        let https: WebhookUrl = format!("https://{authority}").parse().map_err(|_| ParseReceiverUrlError)?;
         if https.authority() != authority {
-            return Err(NotAReceiverUrl);
+            return Err(ParseReceiverUrlError);
         }
         let port = if HostPort::from_str(authority).is_ok() { https.port() } else { SYSLOG_PORT };
         Ok(Self::Syslog(SyslogUrl { text: text.to_owned(), host: https.host().to_owned(), port }))
@@ -91,9 +91,9 @@ impl From<ReceiverUrl> for String {
 }
 
 impl TryFrom<String> for ReceiverUrl {
-    type Error = NotAReceiverUrl;
+    type Error = ParseReceiverUrlError;
 
-    fn try_from(text: String) -> Result<Self, NotAReceiverUrl> {
+    fn try_from(text: String) -> Result<Self, ParseReceiverUrlError> {
         text.parse()
     }
 }

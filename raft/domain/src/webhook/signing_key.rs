@@ -12,17 +12,17 @@ pub struct SigningKey(Zeroizing<Vec<u8>>);
 #[error(
     "use whsec_ and 24 to 64 random bytes in base64, as `echo whsec_$(openssl rand -base64 32)` makes one"
 )]
-pub struct NotASigningKey;
+pub struct ParseSigningKeyError;
 
 impl SigningKey {
     /// Reads what was typed.
     ///
     /// # Errors
     /// It has another form or length.
-    pub fn parse(text: &str) -> Result<Self, NotASigningKey> {
-        let encoded = text.trim().strip_prefix("whsec_").ok_or(NotASigningKey)?;
-        let bytes = Zeroizing::new(STANDARD.decode(encoded).map_err(|_| NotASigningKey)?);
-        if (24..=64).contains(&bytes.len()) { Ok(Self(bytes)) } else { Err(NotASigningKey) }
+    pub fn parse(text: &str) -> Result<Self, ParseSigningKeyError> {
+        let encoded = text.trim().strip_prefix("whsec_").ok_or(ParseSigningKeyError)?;
+        let bytes = Zeroizing::new(STANDARD.decode(encoded).map_err(|_| ParseSigningKeyError)?);
+        if (24..=64).contains(&bytes.len()) { Ok(Self(bytes)) } else { Err(ParseSigningKeyError) }
     }
 
     /// The text of the key with these random bytes.

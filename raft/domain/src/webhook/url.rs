@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::str::FromStr;
 
-const LONGEST: usize = 1000;
+const MAX_URL_LEN: usize = 1000;
 
 /// An `https://` URL; or an `http://` one for an address of the node's own host, where no network is
 /// involved.
@@ -18,7 +18,7 @@ pub struct WebhookUrl(String);
     "use https://HOST or https://HOST:PORT, maybe with a path and a query, but without a user; http:// only to the node's own \
      host, such as http://127.0.0.1:8088/"
 )]
-pub struct NotAWebhookUrl;
+pub struct ParseWebhookUrlError;
 
 impl WebhookUrl {
     #[must_use]
@@ -69,20 +69,20 @@ impl WebhookUrl {
 }
 
 impl FromStr for WebhookUrl {
-    type Err = NotAWebhookUrl;
+    type Err = ParseWebhookUrlError;
 
-    fn from_str(text: &str) -> Result<Self, NotAWebhookUrl> {
+    fn from_str(text: &str) -> Result<Self, ParseWebhookUrlError> {
         let is_plain = |c: char| c.is_ascii_alphanumeric() || "-._~:/?[]@!$&'()*+,;=%".contains(c);
-        if text.len() > LONGEST || !text.chars().all(is_plain) {
-            return Err(NotAWebhookUrl);
+        if text.len() > MAX_URL_LEN || !text.chars().all(is_plain) {
+            return Err(ParseWebhookUrlError);
         }
         let url = Self(text.to_owned());
         let authority = url.authority();
         let address = HostPort::from_str(authority).or_else(|_| format!("{authority}:443").parse());
-        let address = address.map_err(|_| NotAWebhookUrl)?;
+        let address = address.map_err(|_| ParseWebhookUrlError)?;
         let is_own_host = address.ip().is_some_and(|ip| ip.is_loopback());
         let is_good = url.is_secure() || (text.starts_with("http://") && is_own_host);
-        if is_good { Ok(url) } else { Err(NotAWebhookUrl) }
+        if is_good { Ok(url) } else { Err(ParseWebhookUrlError) }
     }
 }
 
@@ -99,9 +99,9 @@ impl From<WebhookUrl> for String {
 }
 
 impl TryFrom<String> for WebhookUrl {
-    type Error = NotAWebhookUrl;
+    type Error = ParseWebhookUrlError;
 
-    fn try_from(text: String) -> Result<Self, NotAWebhookUrl> {
+    fn try_from(text: String) -> Result<Self, ParseWebhookUrlError> {
         text.parse()
     }
 }
@@ -140,7 +140,7 @@ mod tests {
             "http://localhost/",
             "ftp://127.0.0.1/",
         ] {
-            assert_eq!(text.parse::<WebhookUrl>(), Err(NotAWebhookUrl), "{text}");
+            assert_eq!(text.parse::<WebhookUrl>(), Err(ParseWebhookUrlError), "{text}");
         }
     }
 }

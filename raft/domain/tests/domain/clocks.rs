@@ -1,11 +1,11 @@
 //! Clocks that run ahead and are corrected: each request is still applied once, and no caller is blocked for long.
 
 use crate::commands::{START, command, count, create_realm, open_ticket, user};
-use passquorum_domain::authentication::mail_code::NewMailCode;
+use passquorum_domain::authentication::email_code::NewEmailCode;
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
 use passquorum_domain::state::outcome::Rejection;
-use passquorum_domain::state::{CellKey, State};
+use passquorum_domain::state::{CellKey, RealmState};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{NodeId, RequestId};
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -17,13 +17,13 @@ const MINUTE: u64 = 60_000;
 /// The longest time for which a node retries a request.
 const RETRY_TIMEOUT: u64 = 10_000;
 
-fn realm() -> State {
-    let mut state = State::default();
+fn realm() -> RealmState {
+    let mut state = RealmState::default();
     state.apply(command(1, START, create_realm())).outcome.unwrap();
     state
 }
 
-fn realm_at(level: u32) -> State {
+fn realm_at(level: u32) -> RealmState {
     let mut state = realm();
     while state.level().number() < level {
         let from = state.level();
@@ -125,14 +125,14 @@ fn nobody_waits_for_a_time_at_which_clocks_were_by_mistake() {
     let mut state = realm();
     let limit = state.config().unwrap().general.source_limit;
     let mut number = 10_000;
-    let mut act = |state: &mut State, at, action| {
+    let mut act = |state: &mut RealmState, at, action| {
         number += 1;
         state.apply(command(number, at, action)).outcome
     };
     let send_code = || {
         let subject = user(1);
         let life = Span::minutes(10);
-        Action::SendMailCode(Box::new(NewMailCode { subject, secret: user(2), life, mail: None }))
+        Action::SendMailCode(Box::new(NewEmailCode { subject, secret: user(2), life, mail: None }))
     };
     let ahead = START + 1_000 * MINUTE;
     let right = START + MINUTE;
@@ -140,7 +140,7 @@ fn nobody_waits_for_a_time_at_which_clocks_were_by_mistake() {
         act(&mut state, ahead, count(attempt, 1)).unwrap();
     }
     act(&mut state, ahead, send_code()).unwrap();
-    // The node that opened it may be refused when it closes it: see `apply/memory.rs`.
+    // The node that opened it may be refused when it closes it: see `apply/deduplication.rs`.
     act(&mut state, ahead, open_ticket(1, 1)).unwrap();
 
     let before = state.clone();
@@ -151,7 +151,7 @@ fn nobody_waits_for_a_time_at_which_clocks_were_by_mistake() {
     assert_eq!(locked, Err(Rejection::Locked { until: Timestamp(right).plus(limit.duration) }));
     assert_eq!(act(&mut state, right, open_ticket(2, 1)), Err(Rejection::TicketUsed));
 
-    let soon = Timestamp(right).plus(limit.duration.max(Action::MAX_TICKET_LIFE)).0;
+    let soon = Timestamp(right).plus(limit.duration.max(Action::MAX_TICKET_LIFETIME)).0;
     act(&mut state, soon, count(5_001, 1)).unwrap();
     act(&mut state, soon, send_code()).unwrap();
     act(&mut state, soon, open_ticket(2, 1)).unwrap();

@@ -1,24 +1,24 @@
 //! Generates commands from small pools of names, so that they often collide.
 
+use passquorum_domain::authentication::email_code::NewEmailCode;
 use passquorum_domain::authentication::lockout::AttemptTarget;
-use passquorum_domain::authentication::mail_code::NewMailCode;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::config::{ConfigChange, RealmConfig};
-use passquorum_domain::mail::{MailClaim, MailResult, MailTrouble};
+use passquorum_domain::email::{EmailClaim, EmailDeliveryError, EmailResult};
 use passquorum_domain::policy::workflow::NotificationEvent;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::{Action, AdmitNode, Command, CreateRealm, NewNode, NewWraps};
 use passquorum_domain::state::daily_task::{
-    DailyTask, TaskAdvance, TaskCount, TaskMail, TaskPlan, TaskStep, UserStatistics,
+    DailyTask, TaskAdvance, TaskCount, TaskEmail, TaskPlan, TaskStep, UserStatistics,
 };
-use passquorum_domain::state::instance::{KeyWrap, Role};
+use passquorum_domain::state::instance::{KeyWrap, NodeRole};
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::state::token::{ApiToken, JoinToken};
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::document::Document;
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::ids::{
-    ApiTokenId, AttemptId, JoinTokenId, KeyedHash, MailId, NodeId, RealmId, RequestId, Revision, TicketId,
+    ApiTokenId, AttemptId, EmailId, JoinTokenId, KeyedHash, NodeId, RealmId, RequestId, Revision, TicketId,
 };
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -112,8 +112,8 @@ fn label_key() -> impl Strategy<Value = LabelKey> {
     (0_u8..3).prop_map(|n| LabelKey::parse(&format!("label-{n}")).unwrap())
 }
 
-fn role() -> impl Strategy<Value = Role> {
-    prop_oneof![Just(Role::Voter), Just(Role::SiteLearner), Just(Role::DmzLearner)]
+fn role() -> impl Strategy<Value = NodeRole> {
+    prop_oneof![Just(NodeRole::Voter), Just(NodeRole::SiteLearner), Just(NodeRole::DmzLearner)]
 }
 
 fn action() -> impl Strategy<Value = Action> {
@@ -130,7 +130,7 @@ fn action() -> impl Strategy<Value = Action> {
         token: JoinToken {
             id: JoinTokenId(Uuid::from_u128(id)),
             secret: user(9),
-            role: Role::DmzLearner,
+            role: NodeRole::DmzLearner,
             expires_at: Timestamp(START + 100_000),
             used_by: None,
         },
@@ -158,7 +158,7 @@ fn action() -> impl Strategy<Value = Action> {
     let put = (label_key(), prop::collection::vec(any::<u8>(), 0..8), condition())
         .prop_map(|(key, value, condition)| Action::PutLabel { key, value: Blob::from(value), condition });
     let mail = (0_u128..4, 0_u8..6, 0_u64..60_000).prop_map(|(number, what, time)| {
-        let id = MailId(Uuid::from_u128(number));
+        let id = EmailId(Uuid::from_u128(number));
         let until = Timestamp(START + time);
         match what {
             0 => Action::QueueMail {
@@ -167,21 +167,21 @@ fn action() -> impl Strategy<Value = Action> {
                 content: Sealed(Blob::from(&b"sealed"[..])),
                 not_after: until,
             },
-            1 => Action::ClaimMail { id, claim: MailClaim { term: 1, until } },
-            2 => Action::CloseMail { id, result: MailResult::Sent },
+            1 => Action::ClaimMail { id, claim: EmailClaim { term: 1, until } },
+            2 => Action::CloseMail { id, result: EmailResult::Sent },
             3 => Action::PutOffMail {
                 id,
-                trouble: MailTrouble::Silent,
-                prolonged: Some(MailClaim { term: 1, until }),
+                trouble: EmailDeliveryError::Timeout,
+                prolonged: Some(EmailClaim { term: 1, until }),
             },
             4 => Action::ReleaseMail(id),
-            _ => Action::CloseMail { id, result: MailResult::Expired },
+            _ => Action::CloseMail { id, result: EmailResult::Expired },
         }
     });
     let task = (0_u8..4, 1_u64..4, 0_u8..4, 0_u8..4).prop_map(|(what, run, from, to)| {
         let step = match what {
-            0 => TaskStep::Ask,
-            1 => TaskStep::Begin(Document(TaskPlan {
+            0 => TaskStep::Request,
+            1 => TaskStep::Begin(JsonDocument(TaskPlan {
                 number: run,
                 after: Timestamp(START),
                 until: Timestamp(START + 1),
@@ -190,14 +190,14 @@ fn action() -> impl Strategy<Value = Action> {
             2 => TaskStep::End {
                 run,
                 counted: TaskCount::default(),
-                statistics: Some(Document(UserStatistics::default())),
+                statistics: Some(JsonDocument(UserStatistics::default())),
             },
             _ => TaskStep::Advance(Box::new(TaskAdvance {
                 run,
                 from: (from > 0).then(|| user(from)),
                 to: user(to),
                 counted: TaskCount::default(),
-                mails: vec![TaskMail {
+                mails: vec![TaskEmail {
                     subject: user(to),
                     content: Sealed(Blob::from(&b"sealed"[..])),
                     not_after: Timestamp(START + 50_000),
@@ -247,7 +247,7 @@ fn action() -> impl Strategy<Value = Action> {
         (0_u8..3, 0_u8..3).prop_map(|(subject, secret)| spend_passcode(subject, secret)),
         (0_u8..3, 0_u8..3, 0_u64..4_000_000).prop_map(|(subject, secret, life)| {
             let (subject, secret) = (user(subject), user(secret));
-            Action::SendMailCode(Box::new(NewMailCode { subject, secret, life: Span(life), mail: None }))
+            Action::SendMailCode(Box::new(NewEmailCode { subject, secret, life: Span(life), mail: None }))
         }),
         (0_u8..3, 0_u8..3).prop_map(|(subject, secret)| Action::SpendMailCode {
             subject: user(subject),

@@ -5,8 +5,8 @@ use passquorum_domain::authentication::credential::{Credential, CredentialKind, 
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::authentication::password_record::PasswordRecord;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::outcome::{Outcome, Rejection};
-use passquorum_domain::state::{Cell, CellKey, State};
+use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
+use passquorum_domain::state::{CellKey, RealmState, StateCell};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, ExchangeId};
@@ -17,8 +17,8 @@ use uuid::Uuid;
 /// A realm, and a copy of it that sees only the cells that each command reports.
 #[derive(Default)]
 struct Realm {
-    state: State,
-    cells: std::collections::BTreeMap<CellKey, Cell>,
+    state: RealmState,
+    cells: std::collections::BTreeMap<CellKey, StateCell>,
     requests: u128,
 }
 
@@ -29,7 +29,7 @@ impl Realm {
         realm
     }
 
-    fn apply(&mut self, seconds: u64, action: Action) -> Outcome {
+    fn apply(&mut self, seconds: u64, action: Action) -> CommandOutcome {
         self.requests += 1;
         let applied = self.state.apply(command(self.requests, START + seconds * 1000, action));
         for key in applied.touched {
@@ -38,7 +38,7 @@ impl Realm {
                 None => self.cells.remove(&key),
             };
         }
-        let mut restored = State::default();
+        let mut restored = RealmState::default();
         self.cells.iter().for_each(|(key, cell)| restored.restore_cell(key.clone(), cell.clone()).unwrap());
         assert_eq!(restored, self.state);
         applied.outcome
@@ -155,12 +155,12 @@ fn stale_credentials_are_found_from_any_user_on_until_none_is_left() {
 fn needless_earlier_passwords_go_in_parts_from_the_eighth_level_on() {
     for (level, left) in [(FeatureLevel::SEVENTH, 0), (FeatureLevel::EIGHTH, 5)] {
         let mut state = Realm::new().state;
-        state.restore_cell(CellKey::Level, Cell::Level(level)).unwrap();
+        state.restore_cell(CellKey::Level, StateCell::Level(level)).unwrap();
         for number in 0..10_005_u16 {
             let mut subject = user(0);
             subject.0[..2].copy_from_slice(&number.to_be_bytes());
             let record = PasswordRecord { latest: vec![subject], long: None };
-            state.restore_cell(CellKey::PasswordRecord(subject), Cell::PasswordRecord(record)).unwrap();
+            state.restore_cell(CellKey::PasswordRecord(subject), StateCell::PasswordRecord(record)).unwrap();
         }
         state.apply(command(9, START, Action::Sweep)).outcome.unwrap();
         assert_eq!(state.cell_keys().filter(CellKey::is_of_a_user).count(), left);

@@ -5,55 +5,57 @@ use passquorum_domain::config::{
     ConfigChange, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig,
 };
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::mail::MailResult;
+use passquorum_domain::email::EmailResult;
 use passquorum_domain::policy::scope::UserScope;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::daily_task::{DailyTask, TaskAdvance, TaskCount, TaskMail, TaskPlan, TaskStep};
-use passquorum_domain::state::outcome::{Outcome, Rejection};
+use passquorum_domain::state::daily_task::{
+    DailyTask, TaskAdvance, TaskCount, TaskEmail, TaskPlan, TaskStep,
+};
+use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::document::Document;
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
 use uuid::Uuid;
 
-const NO: Outcome = Err(Rejection::ConditionFailed { current: None });
+const NO: CommandOutcome = Err(Rejection::ConditionFailed { current: None });
 const TASK: DailyTask = DailyTask::Statistics;
 
 struct World {
-    state: State,
+    state: RealmState,
     requests: u128,
     at: Timestamp,
 }
 
 impl World {
     fn new() -> Self {
-        let mut world = Self { state: State::default(), requests: 0, at: Timestamp(START) };
+        let mut world = Self { state: RealmState::default(), requests: 0, at: Timestamp(START) };
         world.act(create_realm()).unwrap();
         world
     }
 
-    fn act(&mut self, action: Action) -> Outcome {
+    fn act(&mut self, action: Action) -> CommandOutcome {
         self.requests += 1;
         self.state.apply(command(self.requests, self.at.0, action)).outcome
     }
 
-    fn step(&mut self, step: TaskStep) -> Outcome {
+    fn step(&mut self, step: TaskStep) -> CommandOutcome {
         self.act(Action::DailyTask { task: TASK, step })
     }
 
-    fn begin(&mut self) -> Outcome {
+    fn begin(&mut self) -> CommandOutcome {
         let last = self.state.task(TASK).and_then(|record| record.run.as_ref()).map(|run| run.plan.clone());
         self.at = self.at.plus(Span::hours(1));
         let plan = TaskPlan::next(TASK, last.as_ref(), self.at, &RealmConfig::empty()).unwrap();
-        self.step(TaskStep::Begin(Document(plan)))
+        self.step(TaskStep::Begin(JsonDocument(plan)))
     }
 
     /// Advances the run past the users in `to`, with a mail to each.
-    fn pass(&mut self, run: u64, from: Option<u8>, to: &[u8]) -> Outcome {
-        let mail = |number: &u8| TaskMail {
+    fn pass(&mut self, run: u64, from: Option<u8>, to: &[u8]) -> CommandOutcome {
+        let mail = |number: &u8| TaskEmail {
             subject: user(*number),
             content: Sealed(Blob::from(&b"sealed"[..])),
             not_after: self.at.plus(Span::hours(1)),
@@ -68,7 +70,7 @@ impl World {
         self.step(TaskStep::Advance(Box::new(advance)))
     }
 
-    fn end(&mut self, run: u64) -> Outcome {
+    fn end(&mut self, run: u64) -> CommandOutcome {
         self.step(TaskStep::End { run, counted: TaskCount::default(), statistics: None })
     }
 
@@ -117,7 +119,7 @@ fn a_step_is_taken_as_a_whole_and_leaves_room_for_others() {
         world.begin().unwrap();
         from = None;
     }
-    assert_eq!(world.waiting(), TaskAdvance::ROOM);
+    assert_eq!(world.waiting(), TaskAdvance::OUTBOX_QUOTA);
     assert_eq!(world.pass(3, None, &[1, 2]), Err(Rejection::OutboxFull));
     assert_eq!(world.state.task(TASK).unwrap().run.as_ref().unwrap().place, None);
 }
@@ -129,12 +131,12 @@ fn the_audit_has_one_record_for_many_mails_and_one_for_each_that_was_refused() {
     let before = world.state.totals().audit_seq;
     world.pass(1, None, &[1, 2, 3]).unwrap();
     let close = |subject, result| Action::CloseMail { id: TASK.mail(1, user(subject)), result };
-    world.act(close(1, MailResult::Sent)).unwrap();
-    world.act(close(2, MailResult::Sent)).unwrap();
-    world.act(close(3, MailResult::Refused { code: 550 })).unwrap();
+    world.act(close(1, EmailResult::Sent)).unwrap();
+    world.act(close(2, EmailResult::Sent)).unwrap();
+    world.act(close(3, EmailResult::Refused { code: 550 })).unwrap();
     assert_eq!(world.state.totals().audit_seq, before + 2);
     let told: Vec<_> = world.state.audit_of(user(3)).map(|record| record.event.clone()).collect();
-    let refused = AuditEvent::MailClosed(TASK.mail(1, user(3)), MailResult::Refused { code: 550 });
+    let refused = AuditEvent::MailClosed(TASK.mail(1, user(3)), EmailResult::Refused { code: 550 });
     let people = [1, 2, 3].map(user).to_vec();
     assert_eq!(told, [refused, AuditEvent::PeopleReminded { task: TASK, people }]);
 }
@@ -150,13 +152,13 @@ fn a_task_is_due_once_a_day_when_asked_for_and_until_it_has_ended() {
     assert!(is_due(&world, world.at));
     world.end(1).unwrap();
     assert!(!is_due(&world, world.at) && is_due(&world, world.at.plus(day)));
-    world.step(TaskStep::Ask).unwrap();
+    world.step(TaskStep::Request).unwrap();
     assert!(is_due(&world, world.at));
     world.begin().unwrap();
     world.end(2).unwrap();
     assert!(!is_due(&world, world.at), "what was asked for was done");
     let nowhere = DailyTask::Registration(ConnectionId(Uuid::nil()));
-    let asked = world.act(Action::DailyTask { task: nowhere, step: TaskStep::Ask });
+    let asked = world.act(Action::DailyTask { task: nowhere, step: TaskStep::Request });
     assert_eq!(asked, Err(Rejection::NotFound), "the state keeps nothing of domains that are none");
 }
 
@@ -175,7 +177,7 @@ fn a_task_that_began_while_clocks_ran_ahead_waits_for_the_time_that_is_shown_or_
     assert!(!is_due(&world, right.plus(day)) && is_due(&world, next));
 
     world.at = right.plus(day);
-    world.step(TaskStep::Ask).unwrap();
+    world.step(TaskStep::Request).unwrap();
     world.begin().unwrap();
     world.end(2).unwrap();
     assert!(world.state.next_run(TASK, world.at).unwrap() <= world.at.plus(day));
@@ -208,7 +210,7 @@ fn profiles_are_taken_away_at_the_first_time_after_a_change_and_not_before() {
     assert!(is_due(&world));
     let plan = TaskPlan::next(task, None, world.at, world.state.config().unwrap()).unwrap();
     let end = TaskStep::End { run: 1, counted: TaskCount::default(), statistics: None };
-    for step in [TaskStep::Begin(Document(plan)), end] {
+    for step in [TaskStep::Begin(JsonDocument(plan)), end] {
         world.act(Action::DailyTask { task, step }).unwrap();
     }
     world.at = world.at.plus(Span::hours(24));

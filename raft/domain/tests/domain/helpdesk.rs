@@ -4,28 +4,28 @@ use crate::commands::{START, close_ticket, command, create_realm, open_ticket, u
 use passquorum_domain::authentication::lockout::{AttemptTarget, LockoutSettings};
 use passquorum_domain::config::{ConfigChange, ConnectionUse, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{
     CallerCheck, CallerQuestions, CallerVerification, HelpdeskPolicy, HelpdeskTask, HelpdeskWorkflow,
-    OrderProblem, TaskOrder,
+    TaskOrder, TaskOrderError,
 };
-use passquorum_domain::policy::qa::{QaPolicy, Question, QuestionKind};
+use passquorum_domain::policy::qa::{QaPolicy, QuestionKind, SecurityQuestion};
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::{
-    Activity, AskedQuestions, QuestionAuthentication, Workflow, WorkflowKind,
+    Activity, QuestionAuthentication, QuestionSelection, Workflow, WorkflowKind,
 };
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::state::outcome::{Effect, Outcome, Rejection};
+use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::types::ids::{AttemptId, ConnectionId, PolicyId, QuestionId, Revision, WorkflowId};
 use passquorum_domain::types::time::Span;
 use uuid::Uuid;
 
 fn policy(helpdesk: HelpdeskPolicy) -> ManagementPolicy {
-    let question = Question::new(QuestionId(Uuid::nil()), QuestionKind::Mandatory, "Where?");
+    let question = SecurityQuestion::new(QuestionId(Uuid::nil()), QuestionKind::Mandatory, "Where?");
     ManagementPolicy {
         id: PolicyId(Uuid::from_u128(7)),
         name: "Everyone".to_owned(),
@@ -43,7 +43,7 @@ fn policy(helpdesk: HelpdeskPolicy) -> ManagementPolicy {
         lockout: LockoutSettings { threshold: 1, ..LockoutSettings::DEFAULT },
         password_rules: Vec::new(),
         workflows: Vec::new(),
-        notices: Notices::default(),
+        notices: NoticeRecipients::default(),
         helpdesk,
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
         methods: None,
@@ -64,7 +64,7 @@ fn what_a_policy_says_of_its_helpdesk_has_no_place_in_the_compact_form() {
     let others = [
         helpers(),
         HelpdeskPolicy { tasks: HelpdeskTask::ALL.into(), ..HelpdeskPolicy::default() },
-        HelpdeskPolicy { verification: Some(CallerVerification::PROPOSED), ..HelpdeskPolicy::default() },
+        HelpdeskPolicy { verification: Some(CallerVerification::FORM_DEFAULT), ..HelpdeskPolicy::default() },
     ];
     let compact = |policy: &ManagementPolicy| {
         bincode::serde::encode_to_vec(policy, bincode::config::standard()).unwrap()
@@ -112,9 +112,9 @@ fn each_thing_that_is_wrong_with_a_helpdesk_is_named_by_its_place() {
 
 #[test]
 fn answers_that_operators_see_have_to_be_kept_and_prove_nothing_to_visitors() {
-    let question = |number, kind| Question::new(QuestionId(Uuid::from_u128(number)), kind, "Where?");
+    let question = |number, kind| SecurityQuestion::new(QuestionId(Uuid::from_u128(number)), kind, "Where?");
     let verifies = |from, how| {
-        let verification = Some(CallerVerification { from, how, ..CallerVerification::PROPOSED });
+        let verification = Some(CallerVerification { from, how, ..CallerVerification::FORM_DEFAULT });
         let mut policy = policy(HelpdeskPolicy { verification, ..HelpdeskPolicy::default() });
         policy.qa.questions.push(question(77, QuestionKind::Helpdesk));
         policy
@@ -156,16 +156,16 @@ fn asking(question: QuestionId) -> Workflow {
     let defaults = Workflow::defaults(|| WorkflowId(Uuid::from_u128(9)));
     let mut workflow =
         defaults.into_iter().find(|workflow| workflow.kind == WorkflowKind::UnlockAccount).unwrap();
-    let ask = QuestionAuthentication::asking(AskedQuestions::These(vec![question]));
+    let ask = QuestionAuthentication::asking(QuestionSelection::These(vec![question]));
     workflow.activities[0] = Activity::AuthenticateWithQuestions(ask);
     workflow
 }
 
 #[test]
 fn a_lock_keeps_the_person_from_acting_but_not_the_helpdesk() {
-    let mut state = State::default();
+    let mut state = RealmState::default();
     let mut number = 0;
-    let mut act = |state: &mut State, actor: Actor, action| -> Outcome {
+    let mut act = |state: &mut RealmState, actor: Actor, action| -> CommandOutcome {
         number += 1;
         let command = command(number, START, action);
         state.apply(Command { actor, ..command }).outcome
@@ -180,12 +180,12 @@ fn a_lock_keeps_the_person_from_acting_but_not_the_helpdesk() {
         policy: Some(PolicyId(Uuid::from_u128(7))),
     };
     act(&mut state, Actor::Anonymous, guess).unwrap();
-    let locked = |outcome: Outcome| matches!(outcome, Err(Rejection::Locked { .. }));
+    let locked = |outcome: CommandOutcome| matches!(outcome, Err(Rejection::Locked { .. }));
     let helpdesk = || Actor::Helpdesk(user(9));
     assert!(locked(act(&mut state, person(), open_ticket(2, 3))));
-    assert_eq!(act(&mut state, helpdesk(), open_ticket(3, 3)), Ok(Effect::Done));
+    assert_eq!(act(&mut state, helpdesk(), open_ticket(3, 3)), Ok(CommandEffect::Done));
     assert_eq!(act(&mut state, helpdesk(), open_ticket(4, 3)), Err(Rejection::TicketUsed), "one at a time");
-    assert_eq!(act(&mut state, helpdesk(), close_ticket(3, TicketResult::Done)), Ok(Effect::Done));
+    assert_eq!(act(&mut state, helpdesk(), close_ticket(3, TicketResult::Done)), Ok(CommandEffect::Done));
     assert_eq!(act(&mut state, helpdesk(), open_ticket(3, 3)), Err(Rejection::TicketUsed), "it is used up");
 }
 
@@ -222,13 +222,16 @@ fn tasks_stand_in_an_order_that_makes_sense_or_are_no_workflow() {
     ] {
         assert_eq!(read(tasks), Ok(()));
     }
-    assert_eq!(read(&[]), Err(OrderProblem::Empty));
-    assert_eq!(read(&[UnlockAccount, ForceChange, UnlockAccount]), Err(OrderProblem::Twice(UnlockAccount)));
+    assert_eq!(read(&[]), Err(TaskOrderError::Empty));
+    assert_eq!(
+        read(&[UnlockAccount, ForceChange, UnlockAccount]),
+        Err(TaskOrderError::Duplicate(UnlockAccount))
+    );
     for (first, later) in
         [(ResetPassword, ForceChange), (ResetPassword, EnableAccount), (UnlockProfile, AssignPasscode)]
     {
         let refused = read(&[later, UnlockAccount, first]).unwrap_err();
-        let is_told = matches!(refused, OrderProblem::TooEarly { later: one, first: other, .. } if (one, other) == (later, first));
+        let is_told = matches!(refused, TaskOrderError::TooEarly { later: one, first: other, .. } if (one, other) == (later, first));
         assert!(is_told, "{refused}");
         assert!(refused.to_string().starts_with(&format!("put {later} after {first}: ")), "{refused}");
     }
@@ -269,9 +272,9 @@ fn a_workflow_permits_its_tasks_and_changes_nothing_of_policies_without_one() {
 
 #[test]
 fn a_workflows_ticket_stays_open_around_those_of_its_tasks_and_keeps_another_workflow_out() {
-    let mut state = State::default();
+    let mut state = RealmState::default();
     let mut number = 0;
-    let mut act = |state: &mut State, action| -> Outcome {
+    let mut act = |state: &mut RealmState, action| -> CommandOutcome {
         number += 1;
         let command = command(number, START, action);
         state.apply(Command { actor: Actor::Helpdesk(user(9)), ..command }).outcome
@@ -283,11 +286,11 @@ fn a_workflows_ticket_stays_open_around_those_of_its_tasks_and_keeps_another_wor
         }
         other => other,
     };
-    assert_eq!(act(&mut state, open(1, TicketKind::HelpdeskWorkflow)), Ok(Effect::Done));
+    assert_eq!(act(&mut state, open(1, TicketKind::HelpdeskWorkflow)), Ok(CommandEffect::Done));
     assert_eq!(act(&mut state, open(2, TicketKind::HelpdeskWorkflow)), Err(Rejection::TicketUsed));
-    assert_eq!(act(&mut state, open(3, TicketKind::Unlock)), Ok(Effect::Done));
+    assert_eq!(act(&mut state, open(3, TicketKind::Unlock)), Ok(CommandEffect::Done));
     assert_eq!(act(&mut state, open(4, TicketKind::Reset)), Err(Rejection::TicketUsed), "one at a time");
-    assert_eq!(act(&mut state, close_ticket(3, TicketResult::Done)), Ok(Effect::Done));
-    assert_eq!(act(&mut state, open(4, TicketKind::Reset)), Ok(Effect::Done));
-    assert_eq!(act(&mut state, close_ticket(1, TicketResult::Done)), Ok(Effect::Done));
+    assert_eq!(act(&mut state, close_ticket(3, TicketResult::Done)), Ok(CommandEffect::Done));
+    assert_eq!(act(&mut state, open(4, TicketKind::Reset)), Ok(CommandEffect::Done));
+    assert_eq!(act(&mut state, close_ticket(1, TicketResult::Done)), Ok(CommandEffect::Done));
 }

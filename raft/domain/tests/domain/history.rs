@@ -3,9 +3,9 @@
 use crate::commands::{START, command, commands, create_realm};
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::config_history::{MOST_BYTES, MOST_REVISIONS};
-use passquorum_domain::state::outcome::Effect;
-use passquorum_domain::state::{CellKey, State};
+use passquorum_domain::state::config_history::{MAX_REVISIONS, MAX_TOTAL_BYTES};
+use passquorum_domain::state::outcome::CommandEffect;
+use passquorum_domain::state::{CellKey, RealmState};
 use passquorum_domain::types::ids::Revision;
 use proptest::prelude::*;
 use std::sync::Arc;
@@ -15,20 +15,20 @@ fn rename(base: u64, name: &str) -> Action {
     Action::ChangeConfig { base: Revision(base), change: ConfigChange::SetGeneral(general) }
 }
 
-fn realm() -> State {
-    let mut state = State::default();
+fn realm() -> RealmState {
+    let mut state = RealmState::default();
     state.apply(command(1, START, create_realm())).outcome.unwrap();
     state
 }
 
-fn numbers(state: &State) -> Vec<u64> {
+fn numbers(state: &RealmState) -> Vec<u64> {
     state.revisions().map(|kept| kept.config.revision.0).collect()
 }
 
 proptest! {
     #[test]
     fn the_revision_in_force_is_kept_and_none_is_made_by_a_refusal(commands in commands()) {
-        let mut state = State::default();
+        let mut state = RealmState::default();
         for command in commands {
             let before = state.clone();
             let (at, actor) = (command.at, command.actor.clone());
@@ -37,7 +37,7 @@ proptest! {
             let changed = applied.touched.contains(&CellKey::Config);
             let newest = state.revisions().next_back().map(|kept| Arc::clone(&kept.config));
             prop_assert_eq!(newest.as_ref(), state.config());
-            if let (Ok(Effect::Config(revision)), true) = (applied.outcome, changed) {
+            if let (Ok(CommandEffect::Config(revision)), true) = (applied.outcome, changed) {
                 let origin = state.revision(revision).unwrap().origin.clone().unwrap();
                 prop_assert_eq!((origin.at, origin.actor), (at, actor));
                 prop_assert_eq!(&state.revision(Revision(revision.0 - 1)).unwrap().config, before.config().unwrap());
@@ -51,7 +51,7 @@ proptest! {
 #[test]
 fn the_oldest_revisions_go_first_when_there_are_too_many() {
     let mut state = realm();
-    let most = u64::try_from(MOST_REVISIONS).unwrap();
+    let most = u64::try_from(MAX_REVISIONS).unwrap();
     for base in 0..most + 20 {
         let applied = state.apply(command(2 + u128::from(base), START, rename(base, "name")));
         applied.outcome.unwrap();
@@ -80,7 +80,7 @@ fn the_oldest_revisions_go_first_when_they_are_too_large_and_the_newest_never() 
         state.apply(command(2 + u128::from(base), START, large(base, 1300))).outcome.unwrap();
     }
     assert_eq!(numbers(&state), [2, 3, 4], "three times 2.6 MB fit into 8 MiB");
-    assert!(state.revisions().map(|kept| kept.size).sum::<u64>() <= MOST_BYTES);
+    assert!(state.revisions().map(|kept| kept.size).sum::<u64>() <= MAX_TOTAL_BYTES);
     state.apply(command(9, START, large(4, 5000))).outcome.unwrap();
     assert_eq!(numbers(&state), [5], "one that is too large alone is in force all the same");
 }

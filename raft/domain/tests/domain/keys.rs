@@ -3,16 +3,16 @@
 use crate::commands::{START, command, create_realm, node, user};
 use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnection, LdapsSettings};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::mail::MailResult;
-use passquorum_domain::state::State;
+use passquorum_domain::email::EmailResult;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::{Action, AdmitNode, NewWraps};
-use passquorum_domain::state::instance::{KeyWrap, Role};
-use passquorum_domain::state::outcome::{Effect, Outcome, Rejection};
-use passquorum_domain::state::realm_keys::{RealmKeys, Uses};
+use passquorum_domain::state::instance::{KeyWrap, NodeRole};
+use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use passquorum_domain::state::realm_keys::{KeyUseCounts, RealmKeys};
 use passquorum_domain::state::token::JoinToken;
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::ids::{ConnectionId, JoinTokenId, MailId, NodeId};
+use passquorum_domain::types::ids::{ConnectionId, EmailId, JoinTokenId, NodeId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::Timestamp;
 use uuid::Uuid;
@@ -22,7 +22,7 @@ const TWO: NodeId = NodeId(2);
 const CONNECTION: ConnectionId = ConnectionId(Uuid::from_u128(5));
 
 struct World {
-    state: State,
+    state: RealmState,
     requests: u128,
     at: u64,
 }
@@ -30,17 +30,17 @@ struct World {
 impl World {
     /// A realm of two voters.
     fn new() -> Self {
-        let mut world = Self { state: State::default(), requests: 0, at: START };
+        let mut world = Self { state: RealmState::default(), requests: 0, at: START };
         world.act(create_realm()).unwrap();
-        assert_eq!(world.admit(1, Role::Voter, Some(1)), Ok(Effect::Admitted(TWO)));
+        assert_eq!(world.admit(1, NodeRole::Voter, Some(1)), Ok(CommandEffect::Admitted(TWO)));
         world
     }
 
-    fn act(&mut self, action: Action) -> Outcome {
+    fn act(&mut self, action: Action) -> CommandOutcome {
         self.act_with(action, None)
     }
 
-    fn act_with(&mut self, action: Action, detail: Option<Sealed>) -> Outcome {
+    fn act_with(&mut self, action: Action, detail: Option<Sealed>) -> CommandOutcome {
         self.requests += 1;
         self.at += 1;
         let mut command = command(self.requests, self.at, action);
@@ -49,7 +49,7 @@ impl World {
     }
 
     /// Admits a node with a wrap of this generation.
-    fn admit(&mut self, token: u128, role: Role, generation: Option<u32>) -> Outcome {
+    fn admit(&mut self, token: u128, role: NodeRole, generation: Option<u32>) -> CommandOutcome {
         let id = JoinTokenId(Uuid::from_u128(token));
         let join = JoinToken { id, secret: user(9), role, expires_at: Timestamp(u64::MAX), used_by: None };
         drop(self.act(Action::CreateJoinToken(join)));
@@ -69,7 +69,7 @@ impl World {
         }
     }
 
-    fn put_connection(&mut self, password: Sealed) -> Outcome {
+    fn put_connection(&mut self, password: Sealed) -> CommandOutcome {
         let ldaps = LdapsSettings {
             servers: vec!["ldaps://dc".into()],
             base: DistinguishedName::parse("DC=x").unwrap(),
@@ -172,7 +172,7 @@ fn a_node_that_leaves_gets_no_new_key_and_its_removal_calls_for_one() {
     assert!(!world.keys().due, "it never had the newest key");
     assert_eq!(world.state.wrap(TWO), None);
 
-    assert_eq!(world.admit(2, Role::Voter, Some(2)), Ok(Effect::Admitted(NodeId(3))));
+    assert_eq!(world.admit(2, NodeRole::Voter, Some(2)), Ok(CommandEffect::Admitted(NodeId(3))));
     world.act(Action::RemoveNode(NodeId(3))).unwrap();
     assert!(world.keys().due);
     world.act(begin(2, &[ONE])).unwrap();
@@ -207,8 +207,8 @@ fn a_holder_that_stays_silent_is_not_waited_for_forever() {
 fn a_node_comes_in_with_the_keys_of_now_or_keeps_its_token() {
     let mut world = World::new();
     world.act(begin(1, &[ONE, TWO])).unwrap();
-    assert_eq!(world.admit(2, Role::Voter, Some(1)), Err(Rejection::KeysChanged));
-    assert_eq!(world.admit(2, Role::Voter, Some(2)), Ok(Effect::Admitted(NodeId(3))));
+    assert_eq!(world.admit(2, NodeRole::Voter, Some(1)), Err(Rejection::KeysChanged));
+    assert_eq!(world.admit(2, NodeRole::Voter, Some(2)), Ok(CommandEffect::Admitted(NodeId(3))));
     for node in [ONE, TWO] {
         world.act(Action::ConfirmKey { node, generation: 2 }).unwrap();
     }
@@ -233,7 +233,7 @@ fn a_value_is_replaced_wherever_it_stands_or_not_at_all() {
     assert_eq!(world.state.config().unwrap().revision, revision, "it is the same configuration");
     let again = world.act(Action::Reseal { old: sealed(1, 7), new: sealed(2, 9) });
     assert_eq!(again, Err(Rejection::NotFound));
-    assert_eq!(world.state.uses_of_keys()[&1], Uses { to_reseal: 1, audit: 0 });
+    assert_eq!(world.state.uses_of_keys()[&1], KeyUseCounts { to_reseal: 1, audit: 0 });
 }
 
 #[test]
@@ -246,7 +246,7 @@ fn an_older_key_is_given_up_only_when_nothing_in_the_state_needs_it() {
     assert_eq!(world.act(retire(1)), Err(Rejection::KeyInUse { values: 1 }));
     world.act(Action::Reseal { old: sealed(1, 7), new: sealed(2, 7) }).unwrap();
     assert_eq!(world.act(retire(1)), Err(Rejection::KeyInUse { values: 0 }), "sessions may need it");
-    world.at += RealmKeys::KEEP.0;
+    world.at += RealmKeys::MIN_RETENTION.0;
     world.act(retire(1)).unwrap();
     assert_eq!(world.keys().older, []);
     assert_eq!(world.count(&AuditEvent::KeyRetired(1)), 1);
@@ -257,7 +257,7 @@ fn an_older_key_is_given_up_only_when_nothing_in_the_state_needs_it() {
 #[test]
 fn a_mail_that_waits_holds_its_key_until_it_is_sealed_anew_or_closed() {
     let mut world = World::new();
-    let id = |number| MailId(Uuid::from_u128(number));
+    let id = |number| EmailId(Uuid::from_u128(number));
     let queue = |number, content| Action::QueueMail {
         id: id(number),
         subject: None,
@@ -272,8 +272,8 @@ fn a_mail_that_waits_holds_its_key_until_it_is_sealed_anew_or_closed() {
     assert_eq!(world.act(retire()), Err(Rejection::KeyInUse { values: 2 }));
     world.act(Action::Reseal { old: sealed(1, 5), new: sealed(2, 5) }).unwrap();
     assert_eq!(world.state.mail(id(1)).unwrap().content(), Some(&sealed(2, 5)));
-    world.act(Action::CloseMail { id: id(2), result: MailResult::Sent }).unwrap();
-    world.at += RealmKeys::KEEP.0;
+    world.act(Action::CloseMail { id: id(2), result: EmailResult::Sent }).unwrap();
+    world.at += RealmKeys::MIN_RETENTION.0;
     world.act(retire()).unwrap();
     assert_eq!(world.act(queue(4, sealed(1, 8))), Err(Rejection::KeysChanged), "no key opens it");
 }
@@ -284,10 +284,10 @@ fn details_of_the_audit_keep_their_key() {
     let record = Action::Record { event: AuditEvent::LockLifted, subject: None };
     world.act_with(record, Some(sealed(1, 3))).unwrap();
     world.rotate();
-    assert_eq!(world.state.uses_of_keys()[&1], Uses { to_reseal: 0, audit: 1 });
+    assert_eq!(world.state.uses_of_keys()[&1], KeyUseCounts { to_reseal: 0, audit: 1 });
     let resealed = world.act(Action::Reseal { old: sealed(1, 3), new: sealed(2, 3) });
     assert_eq!(resealed, Err(Rejection::NotFound));
-    world.at += RealmKeys::KEEP.0;
+    world.at += RealmKeys::MIN_RETENTION.0;
     let retire = Action::RetireKey { generation: 1, wraps: wraps(2, &[ONE, TWO], 2) };
     assert_eq!(world.act(retire), Err(Rejection::KeyInUse { values: 1 }));
     passquorum_domain::state::audit::verify_chain(world.state.audit()).unwrap();
@@ -304,7 +304,7 @@ fn notes_of_the_history_are_sealed_anew() {
     world.act(Action::Reseal { old: sealed(1, 4), new: sealed(2, 4) }).unwrap();
     let newest = world.state.revisions().next_back().unwrap();
     assert_eq!(newest.origin.as_ref().unwrap().detail, Some(sealed(2, 4)));
-    assert_eq!(world.state.uses_of_keys()[&1], Uses { to_reseal: 0, audit: 1 });
+    assert_eq!(world.state.uses_of_keys()[&1], KeyUseCounts { to_reseal: 0, audit: 1 });
 }
 
 #[test]

@@ -1,14 +1,16 @@
 //! The feature level rises by one, after every node was asked. A level that was never raised is not stored.
 
 use crate::commands::{START, command, create_realm, node, user, wrap};
-use passquorum_domain::config::{ConfigChange, Fault, GeneralSettings, InvalidField, Problem, RealmConfig};
-use passquorum_domain::state::apply::{Founder, NewEpoch};
+use passquorum_domain::config::{
+    ConfigChange, ConfigProblem, GeneralSettings, InvalidField, RealmConfig, ValidationError,
+};
+use passquorum_domain::state::apply::{FirstNode, NewEpoch};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::{Action, AdmitNode};
-use passquorum_domain::state::instance::Role;
-use passquorum_domain::state::outcome::{Effect, Outcome, Rejection};
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use passquorum_domain::state::token::JoinToken;
-use passquorum_domain::state::{Cell, CellKey, State};
+use passquorum_domain::state::{CellKey, RealmState, StateCell};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{JoinTokenId, NodeId, Revision};
 use passquorum_domain::types::time::Timestamp;
@@ -16,16 +18,21 @@ use uuid::Uuid;
 
 const FIRST: FeatureLevel = FeatureLevel::START;
 
-fn act(state: &mut State, number: u64, action: Action) -> Outcome {
+fn act(state: &mut RealmState, number: u64, action: Action) -> CommandOutcome {
     state.apply(command(number.into(), START + number, action)).outcome
 }
 
 /// A realm of two nodes.
-fn two() -> State {
-    let mut state = State::default();
+fn two() -> RealmState {
+    let mut state = RealmState::default();
     let id = JoinTokenId(Uuid::from_u128(1));
-    let token =
-        JoinToken { id, secret: user(9), role: Role::Voter, expires_at: Timestamp(u64::MAX), used_by: None };
+    let token = JoinToken {
+        id,
+        secret: user(9),
+        role: NodeRole::Voter,
+        expires_at: Timestamp(u64::MAX),
+        used_by: None,
+    };
     let admit = AdmitNode { token: id, secret: user(9), node: node(), wrap: Some(wrap()) };
     let actions = [create_realm(), Action::CreateJoinToken(token), Action::AdmitNode(Box::new(admit))];
     for (number, action) in (1..).zip(actions) {
@@ -62,19 +69,19 @@ fn it_rises_by_one_from_what_it_is_once_every_node_was_asked() {
     act(&mut state, 20, Action::BeginRemoval(NodeId(2))).unwrap();
     act(&mut state, 21, raise(FIRST, second, &[1])).unwrap_err();
     act(&mut state, 22, Action::RemoveNode(NodeId(2))).unwrap();
-    assert_eq!(act(&mut state, 23, raise(FIRST, second, &[1])), Ok(Effect::Done));
-    assert_eq!(state.cell(&CellKey::Level), Some(Cell::Level(second)));
+    assert_eq!(act(&mut state, 23, raise(FIRST, second, &[1])), Ok(CommandEffect::Done));
+    assert_eq!(state.cell(&CellKey::Level), Some(StateCell::Level(second)));
     assert!(state.cell_keys().any(|key| key == CellKey::Level));
     assert_eq!(state.audit().next_back().unwrap().event, AuditEvent::LevelRaised(second));
     // All releases must apply entries alike, so `apply` does not check whether this program supports the level.
-    assert_eq!(act(&mut state, 24, raise(second, third, &[1])), Ok(Effect::Done));
+    assert_eq!(act(&mut state, 24, raise(second, third, &[1])), Ok(CommandEffect::Done));
 }
 
 #[test]
 fn a_refused_configuration_is_remembered_in_words_at_the_sixth_level_and_without_them_above() {
     let mut state = two();
     let general = GeneralSettings { organisation: String::new(), ..RealmConfig::empty().general };
-    let refused = |state: &mut State, number| {
+    let refused = |state: &mut RealmState, number| {
         act(state, number, Action::change_config(Revision(0), ConfigChange::SetGeneral(general.clone())))
     };
     for from in 1..6 {
@@ -83,10 +90,10 @@ fn a_refused_configuration_is_remembered_in_words_at_the_sixth_level_and_without
     }
     let field = "general.organisation".to_owned();
     let message = "use 1 to 100 characters, none of them control characters".to_owned();
-    let problem = Problem { field: field.clone(), message };
+    let problem = ConfigProblem { field: field.clone(), message };
     assert_eq!(refused(&mut state, 30), Err(Rejection::InvalidConfig(vec![problem])));
     act(&mut state, 31, raise(FeatureLevel::SIXTH, FeatureLevel::SEVENTH, &[1, 2])).unwrap();
-    let fault = Fault::Line { least: 1, most: 100 };
+    let fault = ValidationError::Line { least: 1, most: 100 };
     assert_eq!(refused(&mut state, 32), Err(Rejection::InvalidFields(vec![InvalidField { field, fault }])));
 }
 
@@ -94,7 +101,7 @@ fn a_refused_configuration_is_remembered_in_words_at_the_sixth_level_and_without
 fn a_new_epoch_goes_on_at_the_level() {
     let mut state = two();
     act(&mut state, 10, raise(FIRST, FIRST.next(), &[1, 2])).unwrap();
-    let founder = Founder::Recovered(NodeId(1));
+    let founder = FirstNode::Recovered(NodeId(1));
     state.begin_epoch(NewEpoch { epoch: 9, founder, at: Timestamp(START), index: 4 }).unwrap();
     assert_eq!(state.level(), FIRST.next());
 }

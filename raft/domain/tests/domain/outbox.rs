@@ -1,52 +1,54 @@
 //! The outbox: which mails it accepts, which node may send, how a mail is closed, and the effect of key rotation.
 
 use crate::commands::{START, command, create_realm, user};
-use passquorum_domain::mail::{MailClaim, MailResult, MailState, MailTries, MailTrouble, QueuedMail};
-use passquorum_domain::state::State;
+use passquorum_domain::email::{
+    DeliveryAttempts, EmailClaim, EmailDeliveryError, EmailResult, EmailState, QueuedEmail,
+};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::outcome::{Outcome, Rejection};
+use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::ids::{MailId, NodeId};
+use passquorum_domain::types::ids::{EmailId, NodeId};
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_domain::types::time::{Span, Timestamp};
 use uuid::Uuid;
 
 struct World {
-    state: State,
+    state: RealmState,
     requests: u128,
     at: u64,
 }
 
-fn id(number: u128) -> MailId {
-    MailId(Uuid::from_u128(number))
+fn id(number: u128) -> EmailId {
+    EmailId(Uuid::from_u128(number))
 }
 
 impl World {
     fn new() -> Self {
-        let mut world = Self { state: State::default(), requests: 0, at: START };
+        let mut world = Self { state: RealmState::default(), requests: 0, at: START };
         world.act(create_realm()).unwrap();
         world
     }
 
-    fn act(&mut self, action: Action) -> Outcome {
+    fn act(&mut self, action: Action) -> CommandOutcome {
         self.requests += 1;
         self.state.apply(command(self.requests, self.at, action)).outcome
     }
 
-    fn queue(&mut self, number: u128, size: usize) -> Outcome {
+    fn queue(&mut self, number: u128, size: usize) -> CommandOutcome {
         let content = Sealed(Blob::from(vec![b'x'; size]));
         let not_after = Timestamp(self.at).plus(Span::hours(24));
         self.act(Action::QueueMail { id: id(number), subject: Some(user(1)), content, not_after })
     }
 
-    fn claim(&mut self, number: u128, seconds: u64) -> Outcome {
+    fn claim(&mut self, number: u128, seconds: u64) -> CommandOutcome {
         let until = Timestamp(self.at).plus(Span::seconds(seconds));
-        self.act(Action::ClaimMail { id: id(number), claim: MailClaim { term: 1, until } })
+        self.act(Action::ClaimMail { id: id(number), claim: EmailClaim { term: 1, until } })
     }
 
-    fn close(&mut self, number: u128, result: MailResult) -> Outcome {
+    fn close(&mut self, number: u128, result: EmailResult) -> CommandOutcome {
         self.act(Action::CloseMail { id: id(number), result })
     }
 
@@ -65,12 +67,12 @@ impl World {
         self.at += Span::seconds(20).0;
     }
 
-    fn mail(&self, number: u128) -> &QueuedMail {
+    fn mail(&self, number: u128) -> &QueuedEmail {
         self.state.mail(id(number)).unwrap()
     }
 }
 
-const NO: Outcome = Err(Rejection::ConditionFailed { current: None });
+const NO: CommandOutcome = Err(Rejection::ConditionFailed { current: None });
 
 #[test]
 fn one_claim_holds_at_a_time_and_a_mail_is_closed_once() {
@@ -79,40 +81,40 @@ fn one_claim_holds_at_a_time_and_a_mail_is_closed_once() {
     assert_eq!(world.queue(1, 100), NO, "an id is used once");
     world.claim(1, 20).unwrap();
     assert_eq!(world.claim(1, 20), NO, "another has it");
-    world.at += QueuedMail::ATTEMPT.0;
+    world.at += QueuedEmail::ATTEMPT_TIMEOUT.0;
     world.claim(1, 20).unwrap();
     assert_eq!(world.mail(1).attempts, 2);
-    world.close(1, MailResult::Sent).unwrap();
-    assert_eq!(world.close(1, MailResult::Refused { code: 550 }), NO);
+    world.close(1, EmailResult::Sent).unwrap();
+    assert_eq!(world.close(1, EmailResult::Refused { code: 550 }), NO);
     assert_eq!(world.claim(1, 20), NO);
     assert_eq!(world.mail(1).content(), None, "what it said is gone");
-    assert_eq!(world.close(2, MailResult::Sent), Err(Rejection::NotFound));
+    assert_eq!(world.close(2, EmailResult::Sent), Err(Rejection::NotFound));
     let events: Vec<_> = world.state.audit_of(user(1)).map(|record| record.event.clone()).collect();
-    let sent = AuditEvent::MailClosed(id(1), MailResult::Sent);
+    let sent = AuditEvent::MailClosed(id(1), EmailResult::Sent);
     assert_eq!(events, [sent, AuditEvent::MailQueued(id(1))]);
 }
 
 #[test]
 fn the_outbox_is_bounded_in_number_and_bytes_and_makes_room() {
     let mut world = World::new();
-    assert_eq!(world.queue(0, QueuedMail::LARGEST + 1), Err(Rejection::TooLarge));
-    let fit = QueuedMail::MOST_BYTES / QueuedMail::LARGEST;
+    assert_eq!(world.queue(0, QueuedEmail::MAX_CONTENT_BYTES + 1), Err(Rejection::TooLarge));
+    let fit = QueuedEmail::MAX_TOTAL_BYTES / QueuedEmail::MAX_CONTENT_BYTES;
     for number in 0..fit as u128 {
-        world.queue(number, QueuedMail::LARGEST).unwrap();
+        world.queue(number, QueuedEmail::MAX_CONTENT_BYTES).unwrap();
     }
     assert_eq!(world.queue(9_999, 1), Err(Rejection::OutboxFull));
-    world.close(0, MailResult::Sent).unwrap();
+    world.close(0, EmailResult::Sent).unwrap();
     world.queue(9_999, 1).unwrap();
     let mut world = World::new();
-    for number in 0..QueuedMail::MOST_WAITING as u128 {
+    for number in 0..QueuedEmail::MAX_WAITING as u128 {
         world.queue(number, 1).unwrap();
     }
     assert_eq!(world.queue(9_999, 1), Err(Rejection::OutboxFull));
-    for number in 0..QueuedMail::MOST_WAITING as u128 {
+    for number in 0..QueuedEmail::MAX_WAITING as u128 {
         world.at += 1;
-        world.close(number, MailResult::Sent).unwrap();
+        world.close(number, EmailResult::Sent).unwrap();
     }
-    assert_eq!(world.state.outbox_count().closed, QueuedMail::MOST_CLOSED);
+    assert_eq!(world.state.outbox_count().closed, QueuedEmail::MAX_CLOSED);
     assert!(
         world.state.mail(id(0)).is_none() && world.state.mail(id(1_999)).is_some(),
         "the oldest go first"
@@ -131,13 +133,13 @@ fn what_is_not_sent_in_time_expires_but_not_under_a_claim_and_the_truth_replaces
     assert!(world.state.sweep_is_due(Timestamp(world.at)));
     world.act(Action::Sweep).unwrap();
     let closed = |world: &World| match &world.mail(1).state {
-        MailState::Closed { result, .. } => Some(*result),
-        MailState::Waiting { .. } => None,
+        EmailState::Closed { result, .. } => Some(*result),
+        EmailState::Waiting { .. } => None,
     };
-    assert_eq!(closed(&world), Some(MailResult::Expired));
-    world.close(1, MailResult::Sent).unwrap();
-    assert_eq!(closed(&world), Some(MailResult::Sent));
-    world.at += QueuedMail::KEEP_CLOSED.0 + 1;
+    assert_eq!(closed(&world), Some(EmailResult::Expired));
+    world.close(1, EmailResult::Sent).unwrap();
+    assert_eq!(closed(&world), Some(EmailResult::Sent));
+    world.at += QueuedEmail::CLOSED_RETENTION.0 + 1;
     assert!(world.state.sweep_is_due(Timestamp(world.at)));
     world.act(Action::Sweep).unwrap();
     assert!(world.state.mail(id(1)).is_none());
@@ -148,7 +150,7 @@ fn what_is_not_sent_in_time_expires_but_not_under_a_claim_and_the_truth_replaces
         not_after: Timestamp(u64::MAX),
     };
     world.act(endless).unwrap();
-    assert_eq!(world.mail(2).not_after, Timestamp(world.at).plus(QueuedMail::LONGEST));
+    assert_eq!(world.mail(2).not_after, Timestamp(world.at).plus(QueuedEmail::MAX_LIFETIME));
 }
 
 #[test]
@@ -168,7 +170,7 @@ fn a_mail_over_which_two_leaders_ended_is_left_to_a_person() {
     let events: Vec<_> = world.state.audit_of(user(1)).map(|record| record.event.clone()).collect();
     assert_eq!(events[0], AuditEvent::MailReleased(id(1)));
     world.claim(1, 20).unwrap();
-    world.close(1, MailResult::Sent).unwrap();
+    world.close(1, EmailResult::Sent).unwrap();
     assert_eq!(world.act(Action::ReleaseMail(id(1))), NO, "it does not wait any more");
 }
 
@@ -189,11 +191,11 @@ fn a_mail_claim_can_be_extended_but_not_taken_twice() {
 fn an_attempt_that_came_to_nothing_counts_for_no_end_and_says_why() {
     let mut world = World::new().upgraded();
     world.queue(1, 1).unwrap();
-    let trouble = MailTrouble::PutOff(451);
+    let trouble = EmailDeliveryError::Deferred(451);
     for _ in 0..5 {
         world.claim(1, 20).unwrap();
         world.act(Action::PutOffMail { id: id(1), trouble, prolonged: None }).unwrap();
-        assert_eq!(world.mail(1).tries, MailTries { unfinished: 0, trouble: Some(trouble) });
+        assert_eq!(world.mail(1).tries, DeliveryAttempts { unfinished: 0, trouble: Some(trouble) });
         assert!(!world.mail(1).is_due(Timestamp(world.at)), "the pause stays");
         world.at += Span::seconds(20).0;
     }
@@ -210,8 +212,8 @@ fn a_late_report_does_not_shorten_the_claim_of_the_next_attempt() {
     world.queue(1, 1).unwrap();
     world.claim(1, 60).unwrap();
     world.claim(1, 900).unwrap();
-    let prolonged = Some(MailClaim { term: 1, until: Timestamp(world.at).plus(Span::seconds(900)) });
-    let report = Action::PutOffMail { id: id(1), trouble: MailTrouble::PutOff(451), prolonged };
+    let prolonged = Some(EmailClaim { term: 1, until: Timestamp(world.at).plus(Span::seconds(900)) });
+    let report = Action::PutOffMail { id: id(1), trouble: EmailDeliveryError::Deferred(451), prolonged };
     world.act(report.clone()).unwrap();
     world.at += Span::seconds(60).0;
     world.claim(1, 120).unwrap();
@@ -228,5 +230,5 @@ fn before_the_upgrade_is_finished_attempts_are_not_counted() {
         world.die_over(1);
     }
     assert!(world.mail(1).is_due(Timestamp(world.at)));
-    assert_eq!(world.mail(1).tries, MailTries::default());
+    assert_eq!(world.mail(1).tries, DeliveryAttempts::default());
 }

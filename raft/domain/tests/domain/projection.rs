@@ -2,8 +2,8 @@
 
 use crate::commands::{START, command, commands, create_realm};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
-use passquorum_domain::projections::mirror::{Projection, shows_the_same};
-use passquorum_domain::state::State;
+use passquorum_domain::projections::mirror::{MirrorDocument, shows_the_same};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::ids::{NodeId, Revision};
 use proptest::prelude::*;
@@ -52,13 +52,13 @@ fn config() -> RealmConfig {
 
 #[test]
 fn the_document_is_fixed_and_holds_nothing_but_what_may_be_seen() {
-    let mut state = State::default();
-    assert_eq!(Projection::of(&state, NodeId(1)), None);
+    let mut state = RealmState::default();
+    assert_eq!(MirrorDocument::of(&state, NodeId(1)), None);
     state.apply(command(1, START, create_realm())).outcome.unwrap();
     let change = ConfigChange::Replace(Box::new(config()));
     let change = Action::ChangeConfig { base: Revision(0), change };
     state.apply(command(2, START, change)).outcome.unwrap();
-    let document = Projection::of(&state, NodeId(1)).unwrap().to_document();
+    let document = MirrorDocument::of(&state, NodeId(1)).unwrap().to_document();
     let expected = concat!(
         r#"{"format":1,"realm":"00000000-0000-0000-0000-000000000001","revision":1,"leader":1,"#,
         r#""nodes":[{"id":1,"name":"node","role":"voter","site_url":"https://host"}],"#,
@@ -73,11 +73,11 @@ fn the_document_is_fixed_and_holds_nothing_but_what_may_be_seen() {
 proptest! {
     #[test]
     fn a_change_that_is_taken_for_none_shows_nothing_else(commands in commands()) {
-        let mut state = State::default();
+        let mut state = RealmState::default();
         for command in commands {
             let before = state.clone();
             state.apply(command);
-            let shown = |state| Projection::of(state, NodeId(1)).map(|projection| projection.to_document());
+            let shown = |state| MirrorDocument::of(state, NodeId(1)).map(|projection| projection.to_document());
             prop_assert!(!shows_the_same(&before, &state) || shown(&before) == shown(&state));
         }
     }

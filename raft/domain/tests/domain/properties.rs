@@ -3,14 +3,14 @@
 use crate::commands::{
     START, close_ticket, command, commands, count, create_realm, open_ticket, spend_passcode, user,
 };
+use passquorum_domain::authentication::email_code::{EmailCode, NewEmailCode};
 use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict, LockoutSettings};
-use passquorum_domain::authentication::mail_code::{MailCode, NewMailCode};
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::state::audit::{Actor, verify_chain};
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::state::outcome::{Effect, Rejection};
+use passquorum_domain::state::outcome::{CommandEffect, Rejection};
 use passquorum_domain::state::ticket::{Ticket, TicketResult, TicketState};
-use passquorum_domain::state::{Cell, CellKey, State};
+use passquorum_domain::state::{CellKey, RealmState, StateCell};
 use passquorum_domain::types::ids::{AttemptId, KeyedHash, RequestId, TicketId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use proptest::prelude::*;
@@ -23,13 +23,13 @@ fn bytes<T: serde::Serialize>(value: &T) -> Vec<u8> {
     bincode::serde::encode_to_vec(value, bincode::config::standard()).unwrap()
 }
 
-pub(crate) fn cells(state: &State) -> Bytes {
+pub(crate) fn cells(state: &RealmState) -> Bytes {
     state.cell_keys().map(|key| (bytes(&key), bytes(&state.cell(&key).unwrap()))).collect()
 }
 
 /// What storage would hold: the cells that were named as touched, and nothing else.
-pub(crate) fn stored(commands: &[Command]) -> (State, Bytes) {
-    let mut state = State::default();
+pub(crate) fn stored(commands: &[Command]) -> (RealmState, Bytes) {
+    let mut state = RealmState::default();
     let mut disk = cells(&state);
     for command in commands {
         for key in state.apply(command.clone()).touched {
@@ -42,12 +42,12 @@ pub(crate) fn stored(commands: &[Command]) -> (State, Bytes) {
     (state, disk)
 }
 
-pub(crate) fn restored(disk: &Bytes) -> State {
+pub(crate) fn restored(disk: &Bytes) -> RealmState {
     let decode = bincode::config::standard();
-    let mut state = State::default();
+    let mut state = RealmState::default();
     for (key, cell) in disk {
         let (key, _): (CellKey, usize) = bincode::serde::decode_from_slice(key, decode).unwrap();
-        let (cell, _): (Cell, usize) = bincode::serde::decode_from_slice(cell, decode).unwrap();
+        let (cell, _): (StateCell, usize) = bincode::serde::decode_from_slice(cell, decode).unwrap();
         state.restore_cell(key, cell).unwrap();
     }
     state
@@ -82,7 +82,7 @@ proptest! {
 
     #[test]
     fn a_repetition_changes_nothing_and_gets_the_first_answer(commands in commands()) {
-        let mut state = State::default();
+        let mut state = RealmState::default();
         for command in &commands {
             let first = state.apply(command.clone()).outcome;
             let before = state.clone();
@@ -95,7 +95,7 @@ proptest! {
 
     #[test]
     fn the_audit_is_an_unbroken_chain_and_its_numbers_only_grow(commands in commands()) {
-        let mut state = State::default();
+        let mut state = RealmState::default();
         let mut last = 0;
         for command in commands {
             state.apply(command);
@@ -108,16 +108,16 @@ proptest! {
 
     #[test]
     fn node_ids_and_label_revisions_are_never_given_out_twice(commands in commands()) {
-        let mut state = State::default();
+        let mut state = RealmState::default();
         let mut nodes = BTreeSet::new();
         let mut revisions = BTreeSet::new();
         for command in commands {
             let known = state.totals().clone();
             match state.apply(command).outcome {
-                Ok(Effect::Admitted(id)) if state.totals().last_node > known.last_node => {
+                Ok(CommandEffect::Admitted(id)) if state.totals().last_node > known.last_node => {
                     prop_assert!(nodes.insert(id));
                 }
-                Ok(Effect::Label(revision)) if state.totals().label_revision > known.label_revision => {
+                Ok(CommandEffect::Label(revision)) if state.totals().label_revision > known.label_revision => {
                     prop_assert!(revisions.insert(revision));
                 }
                 _ => {}
@@ -127,7 +127,7 @@ proptest! {
 
     #[test]
     fn one_user_has_one_live_ticket_and_a_definite_end_is_final(commands in commands()) {
-        let mut state = State::default();
+        let mut state = RealmState::default();
         for command in commands {
             let at = command.at;
             let ended: Vec<Ticket> = state.tickets().filter(|ticket| is_definite(ticket)).cloned().collect();
@@ -148,11 +148,11 @@ proptest! {
         let due = state.sweep_is_due(at);
         let (tickets, counters, keys) = (swept(&state), counters(&state), state.keys().cloned());
         let passcodes = passcodes(&state);
-        let codes = |state: &State| (0..3).map(|n| state.mail_code(user(n)).cloned()).collect::<Vec<_>>();
+        let codes = |state: &RealmState| (0..3).map(|n| state.mail_code(user(n)).cloned()).collect::<Vec<_>>();
         let sent = codes(&state);
-        let mails = |state: &State| state.outbox().cloned().collect::<Vec<_>>();
+        let mails = |state: &RealmState| state.outbox().cloned().collect::<Vec<_>>();
         let outbox = mails(&state);
-        let ended = |state: &State| (0..3).map(|n| state.has_ended(SessionId(user(n)))).collect::<Vec<_>>();
+        let ended = |state: &RealmState| (0..3).map(|n| state.has_ended(SessionId(user(n)))).collect::<Vec<_>>();
         let left = ended(&state);
         let sweep = Action::Sweep;
         state.apply(command(99_999, at.0, sweep)).outcome.unwrap();
@@ -167,7 +167,7 @@ proptest! {
 
     #[test]
     fn a_passcode_is_spent_once_by_whom_it_was_given_to_and_never_past_its_end(commands in commands()) {
-        let mut state = State::default();
+        let mut state = RealmState::default();
         let mut given = BTreeMap::new();
         for command in commands {
             let (at, action) = (command.at, command.action.clone());
@@ -188,7 +188,7 @@ proptest! {
 
     #[test]
     fn a_code_by_mail_is_spent_once_by_whom_it_was_sent_to_and_never_past_its_end(commands in commands()) {
-        let mut state = State::default();
+        let mut state = RealmState::default();
         let mut sent = BTreeMap::new();
         for command in commands {
             let (at, action) = (command.at, command.action.clone());
@@ -198,7 +198,7 @@ proptest! {
             }
             match action {
                 Action::SendMailCode(new) => {
-                    sent.insert(new.subject, (new.secret, at.plus(new.life.min(MailCode::MOST_LIFE))));
+                    sent.insert(new.subject, (new.secret, at.plus(new.life.min(EmailCode::MAX_LIFETIME))));
                 }
                 Action::SpendMailCode { subject, secret } => {
                     let last = sent.remove(&subject);
@@ -215,16 +215,16 @@ fn wrong_tries_use_a_code_up_whatever_clears_the_persons_counter() {
     let subject = user(1);
     let right = KeyedHash([7; 32]);
     let spend = |secret| Action::SpendMailCode { subject, secret };
-    let mut state = State::default();
+    let mut state = RealmState::default();
     let mut number = 0;
-    let mut act = |state: &mut State, action| {
+    let mut act = |state: &mut RealmState, action| {
         number += 1;
         state.apply(command(number, START, action)).outcome
     };
     act(&mut state, create_realm()).unwrap();
-    let new = NewMailCode { subject, secret: right, life: Span::minutes(10), mail: None };
+    let new = NewEmailCode { subject, secret: right, life: Span::minutes(10), mail: None };
     act(&mut state, Action::SendMailCode(Box::new(new))).unwrap();
-    for _ in 0..MailCode::MOST_WRONG {
+    for _ in 0..EmailCode::MAX_FAILURES {
         assert_eq!(act(&mut state, spend(KeyedHash([8; 32]))), Err(Rejection::TokenInvalid));
     }
     assert_eq!(act(&mut state, spend(right)), Err(Rejection::TokenInvalid));
@@ -234,20 +234,20 @@ fn is_definite(ticket: &Ticket) -> bool {
     matches!(&ticket.state, TicketState::Closed { result, .. } if *result != TicketResult::Unknown)
 }
 
-fn swept(state: &State) -> Vec<Ticket> {
+fn swept(state: &RealmState) -> Vec<Ticket> {
     state.tickets().cloned().collect()
 }
 
-fn passcodes(state: &State) -> usize {
+fn passcodes(state: &RealmState) -> usize {
     (0..3).filter(|n| state.passcode(user(*n), Timestamp(0)).is_some()).count()
 }
 
-fn counters(state: &State) -> Vec<bool> {
+fn counters(state: &RealmState) -> Vec<bool> {
     (0..3).map(|n| state.counter(AttemptTarget::Source(user(n))).is_some()).collect()
 }
 
-fn realm() -> State {
-    let mut state = State::default();
+fn realm() -> RealmState {
+    let mut state = RealmState::default();
     state.apply(command(1, START, create_realm())).outcome.unwrap();
     state
 }
@@ -255,7 +255,7 @@ fn realm() -> State {
 #[test]
 fn a_ticket_is_opened_once_and_a_true_answer_replaces_unknown() {
     let mut state = realm();
-    assert_eq!(state.apply(command(2, START, open_ticket(7, 1))).outcome, Ok(Effect::Done));
+    assert_eq!(state.apply(command(2, START, open_ticket(7, 1))).outcome, Ok(CommandEffect::Done));
     assert_eq!(state.apply(command(3, START, open_ticket(7, 1))).outcome, Err(Rejection::TicketUsed));
     assert_eq!(state.apply(command(4, START, open_ticket(8, 1))).outcome, Err(Rejection::TicketUsed));
     let overdue = START + 60_000;
@@ -265,7 +265,7 @@ fn a_ticket_is_opened_once_and_a_true_answer_replaces_unknown() {
     assert_eq!(state.ticket(id).unwrap().state, unknown);
     assert_eq!(
         state.apply(command(6, overdue, close_ticket(7, TicketResult::Done))).outcome,
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     );
     assert_eq!(
         state.apply(command(7, overdue, close_ticket(7, TicketResult::Unknown))).outcome,
@@ -325,7 +325,7 @@ fn without_a_policy_a_person_locks_by_the_default() {
     let target = AttemptTarget::User(user(1));
     let counted = state.apply(command(2, START, Action::CountAttempt { attempt, target, policy: None }));
     let remaining = LockoutSettings::DEFAULT.threshold - 1;
-    assert_eq!(counted.outcome, Ok(Effect::Attempt(AttemptVerdict::Counted { remaining })));
+    assert_eq!(counted.outcome, Ok(CommandEffect::Attempt(AttemptVerdict::Counted { remaining })));
 }
 
 #[test]
@@ -354,7 +354,7 @@ fn an_idempotency_key_is_remembered_for_a_day_and_holds_up_no_other_forgetting()
     let minutes_later = START + 200_000;
     state.apply(command(3, minutes_later, open_ticket(2, 2))).outcome.unwrap();
     state.apply(command(4, minutes_later, open_ticket(3, 3))).outcome.unwrap();
-    let is_kept = |state: &State, request| state.cell(&CellKey::Request(request)).is_some();
+    let is_kept = |state: &RealmState, request| state.cell(&CellKey::Request(request)).is_some();
     assert!(
         !is_kept(&state, RequestId::Internal(Uuid::from_u128(2))),
         "forgotten behind five keys that are not"

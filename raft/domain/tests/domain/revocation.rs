@@ -38,7 +38,7 @@ fn a_revocation_ends_one_users_passcode_and_the_state_comes_back_from_the_disk_a
     assert!(state.revocation(user(1)).ends(RevocationMark::default(), None));
     assert!(state.stored_cookie(COOKIE).is_some());
 
-    let later = Timestamp(START).plus(SessionId::LONGEST);
+    let later = Timestamp(START).plus(SessionId::MAX_LIFETIME);
     assert!(state.sweep_is_due(later));
     commands.push(command(99, later.0, Action::Sweep));
     let (state, disk) = stored(&commands);

@@ -1,11 +1,11 @@
 //! Node status: a removal is first decided, then completed. Data from before two-step removal is still read correctly.
 
 use crate::commands::{START, command, create_realm, node, user, wrap};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::command::{Action, AdmitNode};
-use passquorum_domain::state::instance::{Instance, InstanceStatus, Role};
-use passquorum_domain::state::outcome::{Effect, Outcome, Rejection};
+use passquorum_domain::state::instance::{Instance, InstanceStatus, NodeRole};
+use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use passquorum_domain::state::token::JoinToken;
 use passquorum_domain::types::ids::{JoinTokenId, NodeId};
 use passquorum_domain::types::time::Timestamp;
@@ -13,29 +13,29 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 struct World {
-    state: State,
+    state: RealmState,
     requests: u128,
 }
 
 impl World {
     fn new() -> Self {
-        let mut world = Self { state: State::default(), requests: 0 };
+        let mut world = Self { state: RealmState::default(), requests: 0 };
         world.act(create_realm()).unwrap();
         world
     }
 
-    fn act(&mut self, action: Action) -> Outcome {
+    fn act(&mut self, action: Action) -> CommandOutcome {
         self.requests += 1;
         let at = START + u64::try_from(self.requests).unwrap();
         self.state.apply(command(self.requests, at, action)).outcome
     }
 
-    fn token(number: u128, role: Role) -> JoinToken {
+    fn token(number: u128, role: NodeRole) -> JoinToken {
         let id = JoinTokenId(Uuid::from_u128(number));
         JoinToken { id, secret: user(9), role, expires_at: Timestamp(u64::MAX), used_by: None }
     }
 
-    fn admit(&mut self, token: u128) -> Outcome {
+    fn admit(&mut self, token: u128) -> CommandOutcome {
         let token = JoinTokenId(Uuid::from_u128(token));
         self.act(Action::AdmitNode(Box::new(AdmitNode {
             token,
@@ -58,8 +58,8 @@ const TWO: NodeId = NodeId(2);
 
 fn two() -> World {
     let mut world = World::new();
-    world.act(Action::CreateJoinToken(World::token(1, Role::Voter))).unwrap();
-    assert_eq!(world.admit(1), Ok(Effect::Admitted(TWO)));
+    world.act(Action::CreateJoinToken(World::token(1, NodeRole::Voter))).unwrap();
+    assert_eq!(world.admit(1), Ok(CommandEffect::Admitted(TWO)));
     world
 }
 
@@ -70,7 +70,7 @@ fn a_removal_is_decided_once_and_then_done_once() {
     assert!(matches!(world.standing(TWO), InstanceStatus::Leaving(_)));
     assert!(world.state.wrap(TWO).is_some(), "it takes part until it is removed");
     assert_eq!(world.act(Action::BeginRemoval(TWO)), Err(Rejection::NotFound));
-    assert_eq!(world.act(Action::SetNodeRole(TWO, Role::Voter)), Err(Rejection::NotFound));
+    assert_eq!(world.act(Action::SetNodeRole(TWO, NodeRole::Voter)), Err(Rejection::NotFound));
     world.act(Action::RemoveNode(TWO)).unwrap();
     assert!(world.state.instance(TWO).unwrap().is_removed() && world.state.wrap(TWO).is_none());
     for action in [Action::BeginRemoval(TWO), Action::RemoveNode(TWO)] {
@@ -96,7 +96,7 @@ fn a_node_moves_to_another_address_as_long_as_it_stays() {
 fn a_replacement_takes_the_role_of_who_goes_and_is_forgotten_with_it() {
     let mut world = two();
     let replace = |token, replaces| Action::CreateReplacement {
-        token: World::token(token, Role::DmzLearner),
+        token: World::token(token, NodeRole::DmzLearner),
         replaces: NodeId(replaces),
     };
     assert_eq!(world.act(replace(2, 9)), Err(Rejection::NotFound));
@@ -104,8 +104,8 @@ fn a_replacement_takes_the_role_of_who_goes_and_is_forgotten_with_it() {
     world.act(replace(2, 2)).unwrap();
     let token = JoinTokenId(Uuid::from_u128(2));
     assert_eq!(world.state.replacements().collect::<Vec<_>>(), [(TWO, token, None)]);
-    assert_eq!(world.admit(2), Ok(Effect::Admitted(NodeId(3))));
-    assert_eq!(world.state.instance(NodeId(3)).unwrap().role, Role::Voter);
+    assert_eq!(world.admit(2), Ok(CommandEffect::Admitted(NodeId(3))));
+    assert_eq!(world.state.instance(NodeId(3)).unwrap().role, NodeRole::Voter);
     assert_eq!(world.state.replacements().collect::<Vec<_>>(), [(TWO, token, Some(NodeId(3)))]);
     world.act(Action::BeginRemoval(TWO)).unwrap();
     assert_eq!(world.act(replace(3, 2)), Err(Rejection::NotFound), "it goes already");
@@ -118,7 +118,7 @@ fn a_replacement_takes_the_role_of_who_goes_and_is_forgotten_with_it() {
 struct Before {
     id: NodeId,
     name: String,
-    role: Role,
+    role: NodeRole,
     cluster_address: String,
     site_url: String,
     wrap_key: [u8; 32],
@@ -136,7 +136,7 @@ fn an_instance_that_was_stored_before_there_were_standings_reads_and_writes_the_
         let before = Before {
             id: TWO,
             name: "two".into(),
-            role: Role::Voter,
+            role: NodeRole::Voter,
             cluster_address: "localhost:1".into(),
             site_url: "https://localhost".into(),
             wrap_key: [7; 32],
@@ -162,7 +162,7 @@ fn the_url_of_a_node_changes_only_from_what_the_editor_saw() {
     };
     assert_eq!(world.act(set(one, "https://other")), Err(Rejection::ConditionFailed { current: None }));
     assert_eq!(world.act(set(NodeId(9), &seen)), Err(Rejection::NotFound));
-    assert_eq!(world.act(set(one, &seen)), Ok(Effect::Done));
+    assert_eq!(world.act(set(one, &seen)), Ok(CommandEffect::Done));
     assert_eq!(world.state.instance(one).unwrap().site_url, "https://pw.example.com");
     assert_eq!(world.events().last(), Some(&AuditEvent::SiteUrlChanged(one)));
     assert_eq!(world.act(set(one, &seen)), Err(Rejection::ConditionFailed { current: None }));

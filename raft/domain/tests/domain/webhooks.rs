@@ -3,12 +3,12 @@
 use crate::commands::{START, command, create_realm};
 use crate::properties::{cells, restored, stored};
 use passquorum_domain::config::{ConfigChange, GeneralSettings};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::apply::AUDIT_WINDOW;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::state::outcome::{Outcome, Rejection};
-use passquorum_domain::state::webhook::{WebhookBatch, WebhookFault, WebhookProgress, WebhookStep};
+use passquorum_domain::state::outcome::{CommandOutcome, Rejection};
+use passquorum_domain::state::webhook::{WebhookBatch, WebhookError, WebhookProgress, WebhookStep};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{NodeId, WebhookId};
@@ -18,7 +18,7 @@ use passquorum_domain::webhook::{EventGroup, ReceiverUrl, RecordFormat, Webhook,
 use uuid::Uuid;
 
 struct World {
-    state: State,
+    state: RealmState,
     requests: u128,
     commands: Vec<Command>,
 }
@@ -44,7 +44,7 @@ fn webhook(number: u128, events: EventGroup) -> Webhook {
 impl World {
     /// A realm at the present level.
     fn new() -> Self {
-        let mut world = Self { state: State::default(), requests: 0, commands: Vec::new() };
+        let mut world = Self { state: RealmState::default(), requests: 0, commands: Vec::new() };
         world.act(create_realm()).unwrap();
         while world.state.level() < FeatureLevel::CURRENT {
             let from = world.state.level();
@@ -53,7 +53,7 @@ impl World {
         world
     }
 
-    fn act(&mut self, action: Action) -> Outcome {
+    fn act(&mut self, action: Action) -> CommandOutcome {
         self.requests += 1;
         let at = START + u64::try_from(self.requests).unwrap();
         let command = command(self.requests, at, action);
@@ -73,7 +73,7 @@ impl World {
         }
     }
 
-    fn step(&mut self, webhook: &Webhook, from: u64, step: WebhookStep) -> Outcome {
+    fn step(&mut self, webhook: &Webhook, from: u64, step: WebhookStep) -> CommandOutcome {
         self.act(Action::MoveWebhook { webhook: webhook.id, from, step })
     }
 
@@ -124,13 +124,13 @@ fn a_place_moves_by_comparison_and_leaves_no_record() {
     let from = world.progress(&siem).place;
     let last = world.last();
     let refused = |current| Err(Rejection::ConditionFailed { current: Some(current) });
-    world.step(&siem, from, WebhookStep::Failed(WebhookFault::Silent)).unwrap();
+    world.step(&siem, from, WebhookStep::Failed(WebhookError::Timeout)).unwrap();
     let begun = world.progress(&siem).trouble().unwrap().since;
-    world.step(&siem, from, WebhookStep::Failed(WebhookFault::Answered(503))).unwrap();
+    world.step(&siem, from, WebhookStep::Failed(WebhookError::HttpStatus(503))).unwrap();
     let trouble = world.progress(&siem).trouble().unwrap();
     assert_eq!(
         (trouble.fault, trouble.since),
-        (WebhookFault::Answered(503), begun),
+        (WebhookError::HttpStatus(503), begun),
         "one outage, the last fault"
     );
     assert_eq!(world.step(&siem, from, WebhookStep::Delivered { to: last + 1 }), refused(from));
@@ -200,27 +200,27 @@ fn one_over_which_two_nodes_ended_is_left_alone_for_a_while_and_an_end_of_any_so
     let from = world.progress(&siem).place;
     let last = world.last();
     let now = |world: &World| Timestamp(START + u64::try_from(world.requests).unwrap());
-    for ended in [WebhookStep::Failed(WebhookFault::Silent), WebhookStep::Delivered { to: from }] {
-        world.step(&siem, from, WebhookStep::TakenUp).unwrap();
+    for ended in [WebhookStep::Failed(WebhookError::Timeout), WebhookStep::Delivered { to: from }] {
+        world.step(&siem, from, WebhookStep::Started).unwrap();
         assert!(
             !world.progress(&siem).is_set_aside(now(&world)),
             "one may have been a node that was stopped"
         );
-        world.step(&siem, from, WebhookStep::TakenUp).unwrap();
+        world.step(&siem, from, WebhookStep::Started).unwrap();
         assert!(world.progress(&siem).is_set_aside(now(&world)));
-        let later = now(&world).plus(WebhookProgress::REST);
+        let later = now(&world).plus(WebhookProgress::PAUSE_DURATION);
         assert!(!world.progress(&siem).is_set_aside(later), "it is not forgotten");
-        world.step(&siem, from, WebhookStep::Failed(WebhookFault::SetAside)).unwrap();
+        world.step(&siem, from, WebhookStep::Failed(WebhookError::Suspended)).unwrap();
         assert!(world.progress(&siem).is_set_aside(now(&world)), "to say so ends nothing");
         world.step(&siem, from, ended).unwrap();
         assert_eq!(world.progress(&siem).unfinished, None);
     }
     world.step(&siem, from, WebhookStep::Delivered { to: last }).unwrap();
     assert_eq!(
-        world.step(&siem, from, WebhookStep::TakenUp),
+        world.step(&siem, from, WebhookStep::Started),
         Err(Rejection::ConditionFailed { current: Some(last) })
     );
-    assert_eq!(WebhookStep::TakenUp.needs(), FeatureLevel::SEVENTH);
+    assert_eq!(WebhookStep::Started.needs(), FeatureLevel::SEVENTH);
 }
 
 #[test]

@@ -1,13 +1,13 @@
 //! *Display user agreement*: a text that the user must accept to continue. Until they have proved who they are, the
 //! text varies only by the typed name, so it does not reveal whether the user exists.
 
-use super::{ActivityHandler, Sample};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts, text};
-use crate::run::{Context, StepResult};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm};
+use super::{ActivityHandler, PreviewContext};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts, text};
+use crate::run::{RunContext, StepResult};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{InputKind, Paragraph, StepField, StepForm};
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::{AcceptAgreement, AgreementParameter};
 
@@ -25,20 +25,20 @@ impl ActivityHandler for AcceptAgreement {
         "Shows a text that the user must accept."
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-agreement"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-agreement"))
     }
 
     async fn show(
         &self,
-        context: &Context<'_>,
-        _: Option<&Form>,
+        context: &RunContext<'_>,
+        _: Option<&FormData>,
         texts: &Texts,
-    ) -> Result<StepForm, Failure> {
+    ) -> Result<StepForm, AppError> {
         Ok(form(split_paragraphs(&filled(context, self).await?), texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         let text = self.filled(sample.language, |parameter| match parameter {
             AgreementParameter::AccountName => "jdoe".to_owned(),
             AgreementParameter::DisplayName => "Jane Doe".to_owned(),
@@ -48,11 +48,11 @@ impl ActivityHandler for AcceptAgreement {
         Some(form(split_paragraphs(&text), sample.texts))
     }
 
-    async fn submit(&self, _: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
+    async fn submit(&self, _: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         if form.text("accept").is_some() {
             return Ok(StepResult::passed());
         }
-        let mut problems = Problems::default();
+        let mut problems = FieldErrors::default();
         problems.add("accept", text::ACCEPT_FIRST);
         Ok(StepResult::retry(problems))
     }
@@ -65,12 +65,12 @@ pub(super) fn split_paragraphs(text: &str) -> Vec<String> {
 }
 
 pub(super) fn form(paragraphs: Vec<String>, texts: &Texts) -> StepForm {
-    let accept = Field::new("accept", texts.text("accept"), InputKind::Checkbox);
+    let accept = StepField::new("accept", texts.text("accept"), InputKind::Checkbox);
     let form = StepForm::new("AcceptAgreement", texts.text("agreement-title"), texts).asking([accept]);
     StepForm { text: paragraphs.into_iter().map(Paragraph::from).collect(), ..form }
 }
 
-pub(super) async fn filled(context: &Context<'_>, settings: &AcceptAgreement) -> Result<String, Failure> {
+pub(super) async fn filled(context: &RunContext<'_>, settings: &AcceptAgreement) -> Result<String, AppError> {
     let record = match context.user().filter(|_| context.has_proved()) {
         Some(user) => Some(context.directory(user).await?.read(user).await?),
         None => None,

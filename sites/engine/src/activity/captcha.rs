@@ -5,17 +5,17 @@
 //! nodes store nothing, and any node can verify it. It is valid only in its scope, where passing a second time gains
 //! nothing.
 
-use super::{ActivityHandler, Sample};
+use super::{ActivityHandler, PreviewContext};
 use crate::attempt::limits;
-use crate::configuration::settings::{Entry, Setting, setting};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts, text};
+use crate::configuration::settings::{Setting, SettingInput, setting};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts, text};
 use crate::ports::Ports;
-use crate::run::{Context, StepResult};
-use crate::visitor::Form;
-use crate::visitor::origin::Origin;
-use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm, Typing};
+use crate::run::{RunContext, StepResult};
+use crate::visitor::FormData;
+use crate::visitor::origin::VisitorOrigin;
+use crate::visitor::step_form::{InputKind, Paragraph, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
 use data_encoding::HEXLOWER;
 use passquorum_domain::policy::workflow::Captcha;
@@ -23,7 +23,7 @@ use passquorum_domain::types::time::{Span, Timestamp};
 use subtle::ConstantTimeEq as _;
 
 /// The form field that sends the challenge back.
-const CHALLENGE: &str = "challenge";
+const CHALLENGE_FIELD: &str = "challenge";
 
 #[async_trait]
 impl ActivityHandler for Captcha {
@@ -46,81 +46,81 @@ impl ActivityHandler for Captcha {
                     "difficulty",
                     "Difficulty (bits)",
                     "8 to 22. Each additional bit doubles the work of the browser. Users do not notice 16 bits. 22 bits take a slow phone half a minute.",
-                    Entry::Number,
+                    SettingInput::Number,
                 ),
                 setting(
                     "pause",
                     "Wait time without JavaScript",
                     "How long a user has to wait before they can answer a question instead. At most a minute.",
-                    Entry::Seconds,
+                    SettingInput::Seconds,
                 ),
             ]
         }
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-captcha"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-captcha"))
     }
 
     async fn show(
         &self,
-        context: &Context<'_>,
-        input: Option<&Form>,
+        context: &RunContext<'_>,
+        input: Option<&FormData>,
         texts: &Texts,
-    ) -> Result<StepForm, Failure> {
-        let challenge = Check::of_step(context, *self).page_challenge(input)?;
+    ) -> Result<StepForm, AppError> {
+        let challenge = CaptchaCheck::of_step(context, *self).page_challenge(input)?;
         Ok(form(challenge.text, self.difficulty, challenge.terms, pause_seconds(*self), texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         Some(form("example".to_owned(), self.difficulty, (3, 4), pause_seconds(*self), sample.texts))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
-        let problems = Check::of_step(context, *self).judge(form).await?;
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let problems = CaptchaCheck::of_step(context, *self).judge(form).await?;
         Ok(if problems.is_empty() { StepResult::passed() } else { StepResult::retry(problems) })
     }
 
     fn shows_again(&self, field: &str) -> bool {
-        field == CHALLENGE
+        field == CHALLENGE_FIELD
     }
 }
 
 /// Derives bytes from the scope of the check and a purpose. Without the realm key they are unpredictable.
-type Draw<'a> = dyn Fn(&str) -> Result<[u8; 32], Failure> + Send + Sync + 'a;
+type DeriveBytesFn<'a> = dyn Fn(&str) -> Result<[u8; 32], AppError> + Send + Sync + 'a;
 
 /// A CAPTCHA that a visitor must pass to continue.
-pub struct Check<'a> {
+pub struct CaptchaCheck<'a> {
     pub ports: &'a Ports,
-    pub origin: Origin,
+    pub origin: VisitorOrigin,
     pub settings: Captcha,
-    pub draw: Box<Draw<'a>>,
+    pub draw: Box<DeriveBytesFn<'a>>,
 }
 
-pub(super) struct Challenge {
+pub(super) struct CaptchaChallenge {
     made_at: Timestamp,
     pub(super) text: String,
     pub(super) terms: (u8, u8),
 }
 
-impl<'a> Check<'a> {
-    pub(super) fn of_step(context: &'a Context<'_>, settings: Captcha) -> Self {
+impl<'a> CaptchaCheck<'a> {
+    pub(super) fn of_step(context: &'a RunContext<'_>, settings: Captcha) -> Self {
         let place = u32::try_from(context.progress.position).unwrap_or(u32::MAX);
         let ports = &context.app.ports;
         let draw = move |purpose: &str| context.progress.draw(ports, purpose, place);
         Self { ports, origin: context.origin, settings, draw: Box::new(draw) }
     }
 
-    fn made_at(&self, made_at: Timestamp) -> Result<Challenge, Failure> {
+    fn made_at(&self, made_at: Timestamp) -> Result<CaptchaChallenge, AppError> {
         let drawn = (self.draw)(&format!("captcha {}", made_at.0))?;
         let [first, second, proof @ ..] = drawn;
         let text = format!("{}.{}", made_at.0, HEXLOWER.encode(&proof[..12]));
-        Ok(Challenge { made_at, text, terms: (2 + first % 18, 2 + second % 18) })
+        Ok(CaptchaChallenge { made_at, text, terms: (2 + first % 18, 2 + second % 18) })
     }
 
     /// The challenge in a form, if the realm issued it for this scope.
-    fn given(&self, form: &Form) -> Result<Option<Challenge>, Failure> {
-        let given = form.text(CHALLENGE).unwrap_or("");
+    fn given(&self, form: &FormData) -> Result<Option<CaptchaChallenge>, AppError> {
+        let given = form.text(CHALLENGE_FIELD).unwrap_or("");
         let Some(made_at) = given.split('.').next().and_then(|at| at.parse().ok()) else { return Ok(None) };
         let ours = self.made_at(Timestamp(made_at))?;
         let same: bool = ours.text.as_bytes().ct_eq(given.as_bytes()).into();
@@ -128,13 +128,13 @@ impl<'a> Check<'a> {
     }
 
     /// How much longer the visitor must wait before answering.
-    fn left(&self, challenge: &Challenge) -> Option<Span> {
+    fn left(&self, challenge: &CaptchaChallenge) -> Option<Span> {
         let waited = self.ports.now().since(challenge.made_at);
         self.settings.pause.0.checked_sub(waited.0).filter(|left| *left > 0).map(Span)
     }
 
     /// The form's challenge until the delay is over, and otherwise a new one.
-    pub(super) fn page_challenge(&self, form: Option<&Form>) -> Result<Challenge, Failure> {
+    pub(super) fn page_challenge(&self, form: Option<&FormData>) -> Result<CaptchaChallenge, AppError> {
         let kept = match form {
             Some(form) => self.given(form)?.filter(|kept| self.left(kept).is_some()),
             None => None,
@@ -143,10 +143,10 @@ impl<'a> Check<'a> {
     }
 
     /// Returns the errors in the answer. Empty if the visitor passes.
-    pub async fn judge(&self, form: &Form) -> Result<Problems, Failure> {
-        let mut problems = Problems::default();
+    pub async fn judge(&self, form: &FormData) -> Result<FieldErrors, AppError> {
+        let mut problems = FieldErrors::default();
         let Some(challenge) = self.given(form)? else {
-            problems.add("", text::CHECK_OVER);
+            problems.add("", text::CAPTCHA_EXPIRED);
             return Ok(problems);
         };
         let given = |field| form.text(field).map(str::trim).filter(|given| !given.is_empty());
@@ -155,7 +155,7 @@ impl<'a> Check<'a> {
             return Ok(problems);
         }
         let Some(sum) = given("sum") else {
-            problems.add("sum", text::CHECK_NOT_DONE);
+            problems.add("sum", text::CAPTCHA_NOT_DONE);
             return Ok(problems);
         };
         if let Some(left) = self.left(&challenge) {
@@ -164,13 +164,13 @@ impl<'a> Check<'a> {
         }
         if !challenge.is_answered(sum) {
             limits::count_source(self.ports, self.origin).await?;
-            problems.add("sum", text::CHECK_WRONG);
+            problems.add("sum", text::CAPTCHA_WRONG);
         }
         Ok(problems)
     }
 }
 
-impl Challenge {
+impl CaptchaChallenge {
     fn is_answered(&self, typed: &str) -> bool {
         let (one, other) = self.terms;
         passquorum_text::folded(typed).parse() == Ok(u16::from(one) + u16::from(other))
@@ -183,16 +183,23 @@ pub(super) fn pause_seconds(settings: Captcha) -> u32 {
 
 /// The form takes a proof of work or the answer to a question. Either is enough.
 pub(super) fn form(challenge: String, bits: u8, terms: (u8, u8), pause: u32, texts: &Texts) -> StepForm {
-    const SUM: &str = "sum";
-    let question = texts.say(&Key("captcha-sum").with("one", terms.0).with("other", terms.1));
-    let wait = (pause > 0).then(|| texts.say(&Key("captcha-pause").with("count", pause)));
+    const SUM_FIELD: &str = "sum";
+    let question = texts.say(&MessageKey("captcha-sum").with("one", terms.0).with("other", terms.1));
+    let wait = (pause > 0).then(|| texts.say(&MessageKey("captcha-pause").with("count", pause)));
     let hints = std::iter::once(texts.text("captcha-type")).chain(wait).collect();
-    let work = InputKind::Work { challenge: challenge.clone(), bits, instead: SUM.to_owned() };
+    let work = InputKind::Work { challenge: challenge.clone(), bits, instead: SUM_FIELD.to_owned() };
     StepForm::new("Captcha", texts.text("captcha-title"), texts)
         .saying(Paragraph::soft([texts.text("captcha-lead")]))
         .asking([
-            Field { value: challenge, ..Field::new(CHALLENGE, String::new(), InputKind::Fixed) },
-            Field { is_required: false, ..Field::new("work", String::new(), work) },
-            Field { is_required: false, hints, ..Field::typed(SUM, question, Typing::Number).long(None, 9) },
+            StepField {
+                value: challenge,
+                ..StepField::new(CHALLENGE_FIELD, String::new(), InputKind::Fixed)
+            },
+            StepField { is_required: false, ..StepField::new("work", String::new(), work) },
+            StepField {
+                is_required: false,
+                hints,
+                ..StepField::typed(SUM_FIELD, question, TextInputKind::Number).long(None, 9)
+            },
         ])
 }

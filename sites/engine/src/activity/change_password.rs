@@ -3,14 +3,14 @@
 //!
 //! Until the user has proved who they are, the page shows only rules that are the same for every name.
 
-use super::check_password::{self, Checked};
-use super::{ActivityHandler, Sample, hooks, new_password};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts, text};
+use super::check_password::{self, PasswordCheckOutcome};
+use super::{ActivityHandler, PreviewContext, hooks, new_password};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts, text};
 use crate::passwords::UserRules;
-use crate::run::{Context, StepResult, under_ticket};
-use crate::visitor::Form;
+use crate::run::{RunContext, StepResult, under_ticket};
+use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
@@ -31,8 +31,8 @@ impl ActivityHandler for ChangePassword {
         "Changes the password. The user enters the current one on the same page."
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-new-password"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-new-password"))
     }
 
     fn effect(&self, _: &UserRecord) -> Option<String> {
@@ -41,19 +41,19 @@ impl ActivityHandler for ChangePassword {
 
     async fn show(
         &self,
-        context: &Context<'_>,
-        _: Option<&Form>,
+        context: &RunContext<'_>,
+        _: Option<&FormData>,
         texts: &Texts,
-    ) -> Result<StepForm, Failure> {
+    ) -> Result<StepForm, AppError> {
         new_password::page(context, true, &page_rules(context).await?, texts).await
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         Some(new_password::example(true, sample))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
-        let mut problems = Problems::default();
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let mut problems = FieldErrors::default();
         let current = problems.take("current", form.password("current"));
         let new = new_password::chosen(form, &mut problems);
         let (Some(current), Some(new)) = (current, new) else { return Ok(StepResult::retry(problems)) };
@@ -68,7 +68,7 @@ impl ActivityHandler for ChangePassword {
         if !problems.is_empty() {
             return Ok(StepResult::retry(problems));
         }
-        if let Checked::Wrong(counted) = check_password::check(context, &current).await? {
+        if let PasswordCheckOutcome::Wrong(counted) = check_password::check(context, &current).await? {
             problems.add(
                 "current",
                 counted.left_after(text::WRONG_PASSWORD, context.policy()?, &context.app.ports)?,
@@ -96,7 +96,7 @@ impl ActivityHandler for ChangePassword {
 }
 
 /// The rules that the page may show.
-pub(super) async fn page_rules(context: &Context<'_>) -> Result<UserRules, Failure> {
+pub(super) async fn page_rules(context: &RunContext<'_>) -> Result<UserRules, AppError> {
     let rules = match context.user().filter(|_| {
         context.has_proved() && (new_password::has_password_policies(context) || context.delivers())
     }) {

@@ -1,16 +1,16 @@
 //! *Authenticate with a factor*: one of the methods of [`crate::methods`] as a step of a run.
 
-use super::{ActivityHandler, Sample};
-use crate::configuration::settings::{Entry, Setting, setting};
-use crate::failure::Failure;
-use crate::locale::{Key, Texts};
+use super::{ActivityHandler, PreviewContext};
+use crate::configuration::settings::{Setting, SettingInput, setting};
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts};
 use crate::methods;
 use crate::methods::{MethodOutcome, method};
-use crate::run::{Context, StepResult, Within};
-use crate::visitor::Form;
+use crate::run::{ActivityState, RunContext, StepResult};
+use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
-use passquorum_domain::policy::workflow::{FactorAuthentication, Strength};
+use passquorum_domain::policy::workflow::{FactorAuthentication, MethodStrength};
 
 #[async_trait]
 impl ActivityHandler for FactorAuthentication {
@@ -32,31 +32,36 @@ impl ActivityHandler for FactorAuthentication {
                 "factor",
                 "Factor",
                 "app, passkey, recovery-code, radius, provider:NAME or identity:NAME.",
-                Entry::Line,
+                SettingInput::Line,
             )]
         }
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-methods"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-methods"))
     }
 
-    async fn show(&self, context: &Context<'_>, _: Option<&Form>, _: &Texts) -> Result<StepForm, Failure> {
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        _: Option<&FormData>,
+        _: &Texts,
+    ) -> Result<StepForm, AppError> {
         let method = method(&self.factor, &context.config().general.factors)?;
         method.form(&context.claim(&self.factor)).await
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         Some(method(&self.factor, sample.factors).ok()?.preview(sample.texts))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         let method = method(&self.factor, &context.config().general.factors)?;
         let turn = methods::submit(&*method, &context.claim(&self.factor), form).await?;
-        Ok(verdict(context, turn, Strength::of(&self.factor), StepResult::passed()))
+        Ok(verdict(context, turn, MethodStrength::of(&self.factor), StepResult::passed()))
     }
 
-    async fn obstacle(&self, context: &Context<'_>) -> Result<Option<&'static str>, Failure> {
+    async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
         let Ok(method) = method(&self.factor, &context.config().general.factors) else {
             return Ok(Some("This factor is not set up."));
         };
@@ -67,16 +72,16 @@ impl ActivityHandler for FactorAuthentication {
 
 /// What a turn of a dialogue means for the run. At its end the user has shown a factor of this strength, and `done` applies.
 pub(super) fn verdict(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     turn: MethodOutcome,
-    strength: Strength,
+    strength: MethodStrength,
     done: StepResult,
 ) -> StepResult {
     match turn {
         MethodOutcome::Done => StepResult { strength, ..done },
-        MethodOutcome::Wrong(problems) => StepResult::retry(problems),
+        MethodOutcome::Rejected(problems) => StepResult::retry(problems),
         MethodOutcome::Next(pending) => {
-            StepResult::stay(Within { pending, ..context.progress.clone().tried().within })
+            StepResult::stay(ActivityState { pending, ..context.progress.clone().tried().within })
         }
     }
 }

@@ -2,16 +2,16 @@
 //!
 //! Invariant: every check of the account is made again for a repeated form, or before the passcode is spent.
 
-use super::spend::spend;
-use super::{ActivityHandler, Sample, private_address};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts, text};
+use super::one_time_code::spend;
+use super::{ActivityHandler, PreviewContext, private_address};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts, text};
 use crate::methods::passcodes;
 use crate::methods::passcodes::PasscodeSource;
-use crate::run::{Context, StepResult, Subject, basis};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
+use crate::run::{RunContext, RunSubject, StepResult, proof_basis};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::directory::UserRecord;
@@ -34,28 +34,33 @@ impl ActivityHandler for PasscodeAuthentication {
         "Asks for a passcode from the helpdesk, which works only once."
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-passcode"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-passcode"))
     }
 
     fn effect(&self, _: &UserRecord) -> Option<String> {
         Some("Would use up the passcode.".to_owned())
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>, texts: &Texts) -> Result<StepForm, Failure> {
+    async fn show(
+        &self,
+        _: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
         Ok(form(texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         Some(form(sample.texts))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
-        let mut problems = Problems::default();
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let mut problems = FieldErrors::default();
         let Ok(typed) = PasscodeText::parse(form.text("passcode").unwrap_or("")) else {
-            let least = PasscodeText::LEAST;
+            let least = PasscodeText::MIN_LENGTH;
             let most = PasscodeText::MAX_LENGTH;
-            problems.add("passcode", Key("not-a-passcode").with("least", least).with("most", most));
+            problems.add("passcode", MessageKey("not-a-passcode").with("least", least).with("most", most));
             return Ok(StepResult::retry(problems));
         };
         let (source, secret) = hashed(context, &typed).await?;
@@ -68,20 +73,20 @@ impl ActivityHandler for PasscodeAuthentication {
                 let standing = context.standing().await?;
                 if standing.may_be_privileged() {
                     let reason = if standing.is_unknown() {
-                        Key("standing-unknown")
+                        MessageKey("standing-unknown")
                     } else {
                         text::PASSCODE_NOT_FOR_STAFF
                     };
-                    return Err(Failure::new(ErrorCode::Forbidden).saying(reason));
+                    return Err(AppError::new(ErrorCode::Forbidden).saying(reason));
                 }
             }
-            basis::verify_proved(context).await?;
+            proof_basis::verify_proved(context).await?;
             private_address::drop_after_passcode(context).await?;
         }
         Ok(result)
     }
 
-    async fn obstacle(&self, context: &Context<'_>) -> Result<Option<&'static str>, Failure> {
+    async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
         let ports = &context.app.ports;
         let state = ports.current().await?;
         let has_one = state.passcode(context.subject(), ports.now()).is_some_and(|held| held.link.is_none());
@@ -90,7 +95,10 @@ impl ActivityHandler for PasscodeAuthentication {
 }
 
 /// Who has assigned the typed passcode, and the hash to spend. One that a new password has ended gets a hash that matches nothing.
-async fn hashed(context: &Context<'_>, typed: &PasscodeText) -> Result<(PasscodeSource, KeyedHash), Failure> {
+async fn hashed(
+    context: &RunContext<'_>,
+    typed: &PasscodeText,
+) -> Result<(PasscodeSource, KeyedHash), AppError> {
     let ports = &context.app.ports;
     let subject = context.subject();
     let state = ports.current().await?;
@@ -106,7 +114,7 @@ async fn hashed(context: &Context<'_>, typed: &PasscodeText) -> Result<(Passcode
     };
     let has_ended = matches!(
         (&context.progress.subject, held),
-        (Subject::User { basis: Some(basis), .. }, Some(held)) if !held.survives(basis.password)
+        (RunSubject::User { basis: Some(basis), .. }, Some(held)) if !held.survives(basis.password)
     );
     Ok((source, if has_ended { KeyedHash(secret.0.map(|byte| !byte)) } else { secret }))
 }
@@ -114,5 +122,7 @@ async fn hashed(context: &Context<'_>, typed: &PasscodeText) -> Result<(Passcode
 pub(super) fn form(texts: &Texts) -> StepForm {
     StepForm::new("AuthenticateWithPasscode", texts.text("passcode-title"), texts)
         .saying(Paragraph::soft([texts.text("passcode-lead")]))
-        .asking([Field::typed("passcode", texts.text("passcode"), Typing::Passcode).long(None, 64)])
+        .asking(
+            [StepField::typed("passcode", texts.text("passcode"), TextInputKind::Passcode).long(None, 64)],
+        )
 }

@@ -1,13 +1,13 @@
 //! *Authenticate with password*: a bind as the user. The attempt is counted first, also for an unknown name.
 
-use super::{ActivityHandler, Sample};
-use crate::attempt::Counted;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts, text};
-use crate::run::{Context, StepResult, count_typed};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
+use super::{ActivityHandler, PreviewContext};
+use crate::attempt::CountedAttempt;
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts, text};
+use crate::run::{RunContext, StepResult, count_typed};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::secret::Password;
@@ -28,26 +28,31 @@ impl ActivityHandler for PasswordAuthentication {
         "Asks for the domain password; wrong ones count towards the lockout."
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-password"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-password"))
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>, texts: &Texts) -> Result<StepForm, Failure> {
+    async fn show(
+        &self,
+        _: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
         Ok(form(texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         Some(form(sample.texts))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
-        let mut problems = Problems::default();
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let mut problems = FieldErrors::default();
         let Some(password) = problems.take("password", form.password("password")) else {
             return Ok(StepResult::retry(problems));
         };
         match check(context, &password).await? {
-            Checked::Right => Ok(StepResult::passed()),
-            Checked::Wrong(counted) => {
+            PasswordCheckOutcome::Correct => Ok(StepResult::passed()),
+            PasswordCheckOutcome::Wrong(counted) => {
                 problems.add(
                     "password",
                     counted.left_after(text::WRONG_PASSWORD, context.policy()?, &context.app.ports)?,
@@ -61,18 +66,21 @@ impl ActivityHandler for PasswordAuthentication {
 pub(super) fn form(texts: &Texts) -> StepForm {
     StepForm::new("AuthenticateWithPassword", texts.text("password-title"), texts)
         .saying(Paragraph::soft([texts.text("password-lead")]))
-        .asking([Field::typed("password", texts.text("label-password"), Typing::Password)])
+        .asking([StepField::typed("password", texts.text("label-password"), TextInputKind::Password)])
 }
 
 /// How a password check ended.
-pub(crate) enum Checked {
-    Right,
+pub(crate) enum PasswordCheckOutcome {
+    Correct,
     /// The password is wrong, or the account cannot log on. A visitor without a proof must not learn which.
-    Wrong(Counted),
+    Wrong(CountedAttempt),
 }
 
 /// Counts an attempt, tries the password, and reports how it ended.
-pub(crate) async fn check(context: &Context<'_>, password: &Password) -> Result<Checked, Failure> {
+pub(crate) async fn check(
+    context: &RunContext<'_>,
+    password: &Password,
+) -> Result<PasswordCheckOutcome, AppError> {
     let ports = &context.app.ports;
     let counted = count_typed(context, Some(GuessableMethod::Password), [password.expose()]).await?;
     let right = match context.user() {
@@ -85,5 +93,5 @@ pub(crate) async fn check(context: &Context<'_>, password: &Password) -> Result<
         }
     };
     counted.decide(ports, right).await?;
-    Ok(if right { Checked::Right } else { Checked::Wrong(counted) })
+    Ok(if right { PasswordCheckOutcome::Correct } else { PasswordCheckOutcome::Wrong(counted) })
 }

@@ -5,24 +5,24 @@
 
 mod remaining;
 
-use super::{ActivityHandler, Sample, handler};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts, text};
+use super::{ActivityHandler, PreviewContext, handler};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts, text};
 use crate::methods;
 use crate::methods::factor_status::FactorStatus;
-use crate::run::{Context, StepResult, Within};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Button, Choice, Field, InputKind, Paragraph, StepForm};
+use crate::run::{ActivityState, RunContext, StepResult};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{InputKind, Paragraph, StepButton, StepChoice, StepField, StepForm};
 use async_trait::async_trait;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::workflow::{Activity, AuthenticationMethod, AuthenticationMethods, Factor};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use remaining::{OfferedMethod, Remaining};
+use remaining::{OfferedMethod, RemainingMethods};
 
 /// The field of the button that leads back to the choice.
-const OTHER: &str = "other";
+const OTHER_METHOD_BUTTON: &str = "other";
 
 #[async_trait]
 impl ActivityHandler for AuthenticationMethods {
@@ -38,16 +38,16 @@ impl ActivityHandler for AuthenticationMethods {
         "Lets the user choose one or more methods to prove who they are."
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-methods"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-methods"))
     }
 
     async fn show(
         &self,
-        context: &Context<'_>,
-        input: Option<&Form>,
+        context: &RunContext<'_>,
+        input: Option<&FormData>,
         texts: &Texts,
-    ) -> Result<StepForm, Failure> {
+    ) -> Result<StepForm, AppError> {
         if let Some((_, method)) = chosen(context, self) {
             let page = handler(&method.activity()).show(context, input, texts).await?;
             return Ok(with_way_back(page, texts));
@@ -64,25 +64,25 @@ impl ActivityHandler for AuthenticationMethods {
         } else if self.needs.missing(&[]) > 1 {
             let has_passkey = self.offered.contains(&AuthenticationMethod::Factor(Factor::Passkey));
             let needed = match self.needs.passkey_suffices && has_passkey {
-                true => Key("methods-needed-or-passkey"),
-                false => Key("methods-needed"),
+                true => MessageKey("methods-needed-or-passkey"),
+                false => MessageKey("methods-needed"),
             };
             form.text.push(texts.say(&needed.with("count", self.needs.missing(&[]))).into());
         }
         Ok(form)
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         Some(choice(&remaining::all(&self.offered), sample.factors, sample.texts))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         let Some((place, method)) = chosen(context, self) else {
             return choose(context, self, form).await;
         };
-        if form.text(OTHER).is_some() {
+        if form.text(OTHER_METHOD_BUTTON).is_some() {
             // The run still remembers that a code was sent by mail.
-            let within = Within { method: None, pending: None, ..context.progress.within.clone() };
+            let within = ActivityState { method: None, pending: None, ..context.progress.within.clone() };
             return Ok(StepResult::stay(within));
         }
         let result = handler(&method.activity()).submit(context, form).await?;
@@ -92,23 +92,25 @@ impl ActivityHandler for AuthenticationMethods {
         Ok(StepResult { strength: result.strength, ..passed(context, self, place).await? })
     }
 
-    async fn obstacle(&self, context: &Context<'_>) -> Result<Option<&'static str>, Failure> {
-        Ok(match Remaining::after(context, self, 0).await? {
-            Remaining::TooFew if self.takes_any_one() => Some("The user cannot use any of these methods."),
-            Remaining::TooFew => Some("The user cannot use enough of these methods."),
-            Remaining::Nothing | Remaining::OneOf(_) => None,
+    async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
+        Ok(match RemainingMethods::after(context, self, 0).await? {
+            RemainingMethods::TooFew if self.takes_any_one() => {
+                Some("The user cannot use any of these methods.")
+            }
+            RemainingMethods::TooFew => Some("The user cannot use enough of these methods."),
+            RemainingMethods::Nothing | RemainingMethods::OneOf(_) => None,
         })
     }
 }
 
 /// Whether the user has enough methods to pass the policy's list, without the questions that users are moving away from.
-pub(super) async fn can_pass_list(context: &Context<'_>) -> Result<bool, Failure> {
+pub(super) async fn can_pass_list(context: &RunContext<'_>) -> Result<bool, AppError> {
     let Some(choice) = context.policy()?.method_choice() else { return Ok(true) };
-    Ok(!matches!(Remaining::after(context, &choice, 0).await?, Remaining::TooFew))
+    Ok(!matches!(RemainingMethods::after(context, &choice, 0).await?, RemainingMethods::TooFew))
 }
 
 /// Whether a recovery code is among the methods by which the user has just passed the present step.
-pub(crate) fn used_recovery_code(context: &Context<'_>) -> bool {
+pub(crate) fn used_recovery_code(context: &RunContext<'_>) -> bool {
     match context.activity() {
         Some(Activity::AuthenticationMethods(methods)) => {
             let within = &context.progress.within;
@@ -124,12 +126,12 @@ pub(crate) fn used_recovery_code(context: &Context<'_>) -> bool {
 }
 
 /// Whether nodes of the first release may draw the choice. They know it only as the list of all methods.
-fn is_first_release(context: &Context<'_>) -> bool {
+fn is_first_release(context: &RunContext<'_>) -> bool {
     context.app.ports.consensus.local().level() < FeatureLevel::SEVENTH
 }
 
 pub(super) fn chosen<'m>(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     methods: &'m AuthenticationMethods,
 ) -> Option<OfferedMethod<'m>> {
     let place = context.progress.within.method?;
@@ -138,56 +140,58 @@ pub(super) fn chosen<'m>(
 
 /// The methods that the visitor can choose from now.
 async fn offers<'m>(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     methods: &'m AuthenticationMethods,
-) -> Result<Vec<OfferedMethod<'m>>, Failure> {
+) -> Result<Vec<OfferedMethod<'m>>, AppError> {
     if context.is_stranger() || is_first_release(context) {
         return Ok(remaining::all(&methods.offered));
     }
-    match Remaining::after(context, methods, context.progress.within.passed).await? {
-        Remaining::OneOf(offers) => Ok(offers),
-        Remaining::TooFew => Err(explain_too_few(context).await?),
+    match RemainingMethods::after(context, methods, context.progress.within.passed).await? {
+        RemainingMethods::OneOf(offers) => Ok(offers),
+        RemainingMethods::TooFew => Err(explain_too_few(context).await?),
         // The user has left a privileged group since the last proof.
-        Remaining::Nothing => Err(crate::run::task_changed()),
+        RemainingMethods::Nothing => Err(crate::run::task_changed()),
     }
 }
 
 async fn choose(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     methods: &AuthenticationMethods,
-    form: &Form,
-) -> Result<StepResult, Failure> {
+    form: &FormData,
+) -> Result<StepResult, AppError> {
     let wanted = form.text("method").and_then(|place| place.parse::<u8>().ok());
     if offers(context, methods).await?.iter().any(|(place, _)| Some(*place) == wanted) {
-        return Ok(StepResult::stay(Within { method: wanted, ..context.progress.within.clone() }));
+        return Ok(StepResult::stay(ActivityState { method: wanted, ..context.progress.within.clone() }));
     }
-    let mut problems = Problems::default();
+    let mut problems = FieldErrors::default();
     problems.add("method", text::CHOOSE_METHOD);
     Ok(StepResult::retry(problems))
 }
 
 /// The result after the user has passed the method at this place.
 async fn passed(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     methods: &AuthenticationMethods,
     place: u8,
-) -> Result<StepResult, Failure> {
+) -> Result<StepResult, AppError> {
     if methods.takes_any_one() {
         return Ok(StepResult::passed());
     }
     let passed = context.progress.within.passed | remaining::bit(place);
-    match Remaining::after(context, methods, passed).await? {
-        Remaining::Nothing => Ok(StepResult::passed()),
-        Remaining::TooFew => Err(explain_too_few(context).await?),
-        Remaining::OneOf(_) => Ok(StepResult::stay(Within { passed, ..context.progress.within.afresh() })),
+    match RemainingMethods::after(context, methods, passed).await? {
+        RemainingMethods::Nothing => Ok(StepResult::passed()),
+        RemainingMethods::TooFew => Err(explain_too_few(context).await?),
+        RemainingMethods::OneOf(_) => {
+            Ok(StepResult::stay(ActivityState { passed, ..context.progress.within.afresh() }))
+        }
     }
 }
 
-async fn explain_too_few(context: &Context<'_>) -> Result<Failure, Failure> {
+async fn explain_too_few(context: &RunContext<'_>) -> Result<AppError, AppError> {
     let state = context.app.ports.current().await?;
     let is_lost = context.factor_status(&state).await? == FactorStatus::Lost;
-    let reason = if is_lost { Key("confirm-no-way") } else { Key("methods-too-few") };
-    Ok(Failure::new(ErrorCode::Forbidden).saying(reason))
+    let reason = if is_lost { MessageKey("confirm-no-way") } else { MessageKey("methods-too-few") };
+    Ok(AppError::new(ErrorCode::Forbidden).saying(reason))
 }
 
 /// The choice as nodes of the first release describe it.
@@ -203,18 +207,19 @@ fn choice(offers: &[OfferedMethod<'_>], factors: &FactorSettings, texts: &Texts)
             AuthenticationMethod::MailCode(_) => texts.text("method-mail-code"),
             AuthenticationMethod::Factor(factor) => methods::method(factor, factors).ok()?.label(texts),
         };
-        Some(Choice { value: place.to_string(), label })
+        Some(StepChoice { value: place.to_string(), label })
     };
     let options: Vec<_> = offers.iter().filter_map(option).collect();
     let value = options.first().map(|first| first.value.clone()).unwrap_or_default();
-    let method = Field::new("method", texts.text("methods"), InputKind::Choice { options, is_open: true });
+    let method =
+        StepField::new("method", texts.text("methods"), InputKind::Choice { options, is_open: true });
     StepForm::new("AuthenticationMethods", texts.text("methods-title"), texts)
         .saying(Paragraph::soft([texts.text("methods-lead")]))
-        .asking([Field { value, ..method }])
+        .asking([StepField { value, ..method }])
 }
 
 /// Adds the button that leads back to the choice of methods.
 pub(super) fn with_way_back(mut form: StepForm, texts: &Texts) -> StepForm {
-    form.buttons.push(Button::new(OTHER, texts.text("choose-another-way")));
+    form.buttons.push(StepButton::new(OTHER_METHOD_BUTTON, texts.text("choose-another-way")));
     form
 }

@@ -1,18 +1,18 @@
 //! *Custom activity*: a form, a script that runs in phases, and a command under a ticket. Users reach it only after
 //! they have proved who they are. A helpdesk workflow may begin with one, and uses the same form.
 
-use super::script::{FormInput, Script, refused};
-use super::{ActivityHandler, Sample};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Message, Texts};
-use crate::run::{Context, Next, StepResult, TicketEnd, under_ticket};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Choice, Field, InputKind, Paragraph, StepForm, Typing};
+use super::script::{FormInput, PreparedScript, refused};
+use super::{ActivityHandler, PreviewContext};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{Message, MessageKey, Texts};
+use crate::run::{NextStep, RunContext, StepResult, TicketedOutcome, under_ticket};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{InputKind, Paragraph, StepChoice, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{
-    ControlKind, CustomActivity, EntryProblem, FormControl, Identifier, TextBounds,
+    ControlInputError, ControlKind, CustomActivity, FormControl, Identifier, TextBounds,
 };
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::language::Language;
@@ -32,8 +32,8 @@ impl ActivityHandler for CustomActivity {
         "Shows a form that you design, and runs your script and your command."
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-custom"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-custom"))
     }
 
     fn effect(&self, _: &UserRecord) -> Option<String> {
@@ -43,24 +43,24 @@ impl ActivityHandler for CustomActivity {
 
     async fn show(
         &self,
-        context: &Context<'_>,
-        input: Option<&Form>,
+        context: &RunContext<'_>,
+        input: Option<&FormData>,
         texts: &Texts,
-    ) -> Result<StepForm, Failure> {
+    ) -> Result<StepForm, AppError> {
         Ok(form(load_form(context, self, input).await?, texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         Some(form(own_form(self, sample.language, Vec::new(), None), sample.texts))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
-        let mut problems = Problems::default();
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let mut problems = FieldErrors::default();
         let entered = entered(self, context.language(), form, &mut problems);
         if !problems.is_empty() {
             return Ok(StepResult::retry(problems));
         }
-        let script = Script::of(context, &self.script, &self.reads).await?;
+        let script = PreparedScript::of(context, &self.script, &self.reads).await?;
         let values = match script.before_deed(&without_secrets(self, &entered)).await? {
             Ok(values) => values,
             Err(why) => return Ok(StepResult::retry(refused(why))),
@@ -68,11 +68,11 @@ impl ActivityHandler for CustomActivity {
         let Some(command) = &self.command else { return Ok(StepResult::scripted(values)) };
         let work = script.command(command, entered, values);
         Ok(match under_ticket(context, TicketKind::RunCommand, work).await?.await? {
-            TicketEnd::Done((None, values)) => StepResult::scripted(values),
-            TicketEnd::Done((Some(why), _)) => StepResult::after_ticket(Next::Retry(refused(why))),
-            TicketEnd::Refused(error) => StepResult::failed(error.into()),
-            TicketEnd::Unknown => StepResult::unknown(),
-            TicketEnd::NotOpened(failure) => StepResult::failed(failure),
+            TicketedOutcome::Done((None, values)) => StepResult::scripted(values),
+            TicketedOutcome::Done((Some(why), _)) => StepResult::after_ticket(NextStep::Retry(refused(why))),
+            TicketedOutcome::Refused(error) => StepResult::failed(error.into()),
+            TicketedOutcome::Unknown => StepResult::unknown(),
+            TicketedOutcome::NotOpened(failure) => StepResult::failed(failure),
         })
     }
 
@@ -87,7 +87,7 @@ fn field(id: &Identifier) -> String {
 }
 
 /// A form that an administrator defined, in the reader's language.
-pub struct OwnForm {
+pub struct LocalizedCustomForm {
     pub title: String,
     pub paragraphs: Vec<String>,
     pub fields: Vec<CustomField>,
@@ -107,11 +107,11 @@ pub struct CustomField {
 
 /// The form with the texts of its script.
 pub(super) async fn load_form(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     settings: &CustomActivity,
-    input: Option<&Form>,
-) -> Result<OwnForm, Failure> {
-    let script = Script::of(context, &settings.script, &settings.reads).await?;
+    input: Option<&FormData>,
+) -> Result<LocalizedCustomForm, AppError> {
+    let script = PreparedScript::of(context, &settings.script, &settings.reads).await?;
     Ok(own_form(settings, context.language(), script.before_page().await?, input))
 }
 
@@ -120,8 +120,8 @@ pub fn own_form(
     settings: &CustomActivity,
     language: Option<&Language>,
     shown: Vec<String>,
-    form: Option<&Form>,
-) -> OwnForm {
+    form: Option<&FormData>,
+) -> LocalizedCustomForm {
     let text = settings.instructions.of(&settings.instruction, language).replace("\r\n", "\n");
     let paragraphs = text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty());
     let fields = settings.controls.iter().map(|control| {
@@ -132,7 +132,7 @@ pub fn own_form(
         CustomField { entered: entered.unwrap_or("").to_owned(), control, name }
     });
     let options = settings.controls.iter().map(|control| control.options.find(language));
-    OwnForm {
+    LocalizedCustomForm {
         title: settings.names.of(&settings.name, language).to_owned(),
         paragraphs: paragraphs.map(str::to_owned).chain(shown).collect(),
         fields: fields.collect(),
@@ -140,40 +140,41 @@ pub fn own_form(
     }
 }
 
-pub fn form(own: OwnForm, texts: &Texts) -> StepForm {
+pub fn form(own: LocalizedCustomForm, texts: &Texts) -> StepForm {
     let called = own.called.into_iter().chain(std::iter::repeat(Vec::new()));
     let fields = own.fields.into_iter().zip(called).map(|(field, called)| own_field(field, &called));
     let form = StepForm::new("Custom", texts.written(&own.title), texts).asking(fields);
     StepForm { text: own.paragraphs.into_iter().map(Paragraph::from).collect(), ..form }
 }
 
-fn own_field(CustomField { name, control, entered }: CustomField, called: &[String]) -> Field {
+fn own_field(CustomField { name, control, entered }: CustomField, called: &[String]) -> StepField {
     let typed = |typing, bounds: TextBounds| {
-        Field::typed(name.clone(), String::new(), typing).long(u32::from(bounds.least), bounds.most.into())
+        StepField::typed(name.clone(), String::new(), typing)
+            .long(u32::from(bounds.least), bounds.most.into())
     };
     let field = match control.kind {
-        ControlKind::Label => Field::new(name, String::new(), InputKind::Note),
-        ControlKind::Checkbox => Field::new(name, String::new(), InputKind::Checkbox),
+        ControlKind::Label => StepField::new(name, String::new(), InputKind::Note),
+        ControlKind::Checkbox => StepField::new(name, String::new(), InputKind::Checkbox),
         ControlKind::Choice(options) => {
-            let option = |(place, value): (usize, String)| Choice {
+            let option = |(place, value): (usize, String)| StepChoice {
                 label: called.get(place).unwrap_or(&value).clone(),
                 value,
             };
             let options = options.into_iter().enumerate().map(option).collect();
-            Field::new(name, String::new(), InputKind::Choice { options, is_open: false })
+            StepField::new(name, String::new(), InputKind::Choice { options, is_open: false })
         }
-        ControlKind::Text(bounds) => typed(Typing::Words, bounds),
-        ControlKind::Secret(bounds) => typed(Typing::Secret, bounds),
+        ControlKind::Text(bounds) => typed(TextInputKind::Words, bounds),
+        ControlKind::Secret(bounds) => typed(TextInputKind::Secret, bounds),
     };
-    Field { label: control.label, is_required: control.required, value: entered, ..field }
+    StepField { label: control.label, is_required: control.required, value: entered, ..field }
 }
 
 /// Returns the valid fields and reports the others as problems.
 pub fn entered(
     settings: &CustomActivity,
     language: Option<&Language>,
-    form: &Form,
-    problems: &mut Problems,
+    form: &FormData,
+    problems: &mut FieldErrors,
 ) -> FormInput {
     let mut entered = FormInput::new();
     for control in &settings.controls {
@@ -193,15 +194,15 @@ pub fn without_secrets(settings: &CustomActivity, entered: &FormInput) -> FormIn
     open.map(|(id, value)| (id.clone(), value.clone())).collect()
 }
 
-fn in_words(control: &FormControl, language: Option<&Language>, problem: EntryProblem) -> Message {
+fn in_words(control: &FormControl, language: Option<&Language>, problem: ControlInputError) -> Message {
     let what = match problem {
-        EntryProblem::Missing => Key("field-empty").into(),
-        EntryProblem::Length(bounds) => {
-            Key("own-length").with("least", u32::from(bounds.least)).with("most", u32::from(bounds.most))
-        }
-        EntryProblem::ControlCharacter => Key("field-control").into(),
-        EntryProblem::NotOffered => Key("choose-method").into(),
+        ControlInputError::Missing => MessageKey("field-empty").into(),
+        ControlInputError::Length(bounds) => MessageKey("own-length")
+            .with("least", u32::from(bounds.least))
+            .with("most", u32::from(bounds.most)),
+        ControlInputError::ControlCharacter => MessageKey("field-control").into(),
+        ControlInputError::NotOffered => MessageKey("choose-method").into(),
     };
     let label = control.labels.of(&control.label, language);
-    Key("own-field").with("label", label.to_owned()).with("what", what)
+    MessageKey("own-field").with("label", label.to_owned()).with("what", what)
 }

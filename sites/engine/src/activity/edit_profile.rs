@@ -1,26 +1,27 @@
 //! *Edit Q&A profile*: mandatory questions, a choice of optional ones, and questions that the user writes. The page
 //! shows all errors at once, field by field, and never shows answers again. A private email address stays.
 
-use super::{ActivityHandler, Sample, confirm, hooks};
-use crate::configuration::settings::{Entry, Setting, setting};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts, text};
-use crate::profiles::kept_answers;
-use crate::profiles::profile_store::{self, Registered};
-use crate::run::{Context, StepResult, TicketEnd, under_ticket};
-use crate::visitor::Form;
+use super::{ActivityHandler, PreviewContext, confirm, hooks};
+use crate::configuration::settings::{Setting, SettingInput, setting};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts, text};
+use crate::profiles::profile_store::{self, RegisteredProfile};
+use crate::profiles::stored_answers;
+use crate::run::{RunContext, StepResult, TicketedOutcome, under_ticket};
+use crate::visitor::FormData;
 use crate::visitor::step_form::{
-    Button, Choice, Field, Group, InputKind, Legend, Paragraph, StepForm, Typing,
+    InputKind, Legend, Paragraph, StepButton, StepChoice, StepField, StepFieldGroup, StepForm, TextInputKind,
 };
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::qa::{
-    AskedQuestion, NewAnswer, ProfileProblem, QaPolicy, QaProfile, Question, QuestionKind, QuestionOrigin,
+    NewAnswer, ProfileQuestion, QaPolicy, QaProfile, QaProfileError, QuestionKind, QuestionOrigin,
+    SecurityQuestion,
 };
 use passquorum_domain::policy::workflow::EditProfile;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::ids::QuestionId;
 use passquorum_domain::types::language::Language;
@@ -46,13 +47,13 @@ impl ActivityHandler for EditProfile {
                 "only_when_out_of_date",
                 "Only for users whose questions do not meet the policy",
                 "Other users skip this step.",
-                Entry::Check,
+                SettingInput::Checkbox,
             )]
         }
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-questions"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-questions"))
     }
 
     fn effect(&self, _: &UserRecord) -> Option<String> {
@@ -61,10 +62,10 @@ impl ActivityHandler for EditProfile {
 
     async fn show(
         &self,
-        context: &Context<'_>,
-        input: Option<&Form>,
+        context: &RunContext<'_>,
+        input: Option<&FormData>,
         texts: &Texts,
-    ) -> Result<StepForm, Failure> {
+    ) -> Result<StepForm, AppError> {
         if let Some(page) = confirm::page(context).await? {
             return Ok(page);
         }
@@ -72,19 +73,19 @@ impl ActivityHandler for EditProfile {
         Ok(form(load_slots(context, qa, input).await?, qa.min_answer_length, qa.min_question_length, texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         // The page of a user who registers for the first time.
         let qa = &sample.policy.qa;
         Some(form(slots(qa, sample.language), qa.min_answer_length, qa.min_question_length, sample.texts))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         let permit = match confirm::permit(context, form).await? {
             Ok(permit) => permit,
             Err(result) => return Ok(result),
         };
         let qa = &context.policy()?.qa;
-        let mut problems = Problems::default();
+        let mut problems = FieldErrors::default();
         let answers = answers_of(qa, context.language(), form, &mut problems);
         if !problems.is_empty() {
             return Ok(StepResult::retry(problems));
@@ -102,13 +103,13 @@ impl ActivityHandler for EditProfile {
             .collect::<Vec<_>>()
             .into_iter();
         let cost = app.settings.answer_cost;
-        let kept = kept_answers::of(&*app.ports.vault, user.guid, qa, &answers)?;
+        let kept = stored_answers::of(&*app.ports.vault, user.guid, qa, &answers)?;
         let level = app.ports.consensus.local().level();
         let register = move || QaProfile::register(answers, level, cost, || salts.next().unwrap_or_default());
-        let profile = kept_answers::put(app.hasher.run(register).await??, kept);
+        let profile = stored_answers::put(app.hasher.run(register).await??, kept);
         let private_address = profile_store::open(&app.ports, &user, &expected).private_address();
         let profile = QaProfile { private_address, ..profile };
-        let registered = Registered { profile, made_under: RequirementsDigest::of(qa) };
+        let registered = RegisteredProfile { profile, made_under: RequirementsDigest::of(qa) };
         let sealed = profile_store::seal_for(&app.ports, &user, registered, &expected)?;
         let work =
             async move { profile_store::write(&permit, &*directory, &user, &expected, Some(&sealed)).await };
@@ -136,19 +137,19 @@ pub struct ProfileSlot {
 #[derive(Debug, Serialize, Deserialize)]
 pub enum SlotKind {
     /// The policy prescribes it.
-    Mandatory(Question),
+    Mandatory(SecurityQuestion),
     /// The user chooses one of these.
-    Optional(Vec<Question>),
+    Optional(Vec<SecurityQuestion>),
     /// The user writes it.
     Own,
 }
 
 /// The slots with the questions of the last input, or else those of the profile.
 pub(super) async fn load_slots(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     qa: &QaPolicy,
-    form: Option<&Form>,
-) -> Result<Vec<ProfileSlot>, Failure> {
+    form: Option<&FormData>,
+) -> Result<Vec<ProfileSlot>, AppError> {
     let mut slots = slots(qa, context.language());
     match form {
         Some(form) => {
@@ -170,7 +171,9 @@ pub(super) async fn load_slots(
 
 /// The form, empty, with the questions in one language.
 fn slots(qa: &QaPolicy, language: Option<&Language>) -> Vec<ProfileSlot> {
-    let said = |question: &Question| Question::new(question.id, question.kind, question.said_in(language));
+    let said = |question: &SecurityQuestion| {
+        SecurityQuestion::new(question.id, question.kind, question.said_in(language))
+    };
     let optional: Vec<_> = qa.of_kind(QuestionKind::Optional).map(said).collect();
     let of_kind = |kind| qa.of_kind(kind).map(said).map(SlotKind::Mandatory);
     let given = of_kind(QuestionKind::Mandatory).chain(of_kind(QuestionKind::Helpdesk));
@@ -186,40 +189,47 @@ fn slots(qa: &QaPolicy, language: Option<&Language>) -> Vec<ProfileSlot> {
 
 pub(super) fn form(slots: Vec<ProfileSlot>, min_answer: u32, min_question: u32, texts: &Texts) -> StepForm {
     let group = |(index, slot): (usize, ProfileSlot)| {
-        let number = texts.say(&Key("label-question").with("number", index.saturating_add(1)));
+        let number = texts.say(&MessageKey("label-question").with("number", index.saturating_add(1)));
         let fields = fields(index, slot, min_answer, min_question, texts);
-        Group { legend: Some(Legend::Number(number)), fields }
+        StepFieldGroup { legend: Some(Legend::Number(number)), fields }
     };
-    let length = texts.say(&Key("answer-length").with("count", min_answer));
+    let length = texts.say(&MessageKey("answer-length").with("count", min_answer));
     let form = StepForm::new("EditProfile", texts.text("profile-title"), texts)
         .saying(Paragraph::soft([texts.text("profile-lead")]))
         .noting(Paragraph::soft([length, texts.text("answers-hint")]))
-        .ending_with([Button::new("", texts.text("save"))]);
+        .ending_with([StepButton::new("", texts.text("save"))]);
     StepForm { groups: slots.into_iter().enumerate().map(group).collect(), ..form }
 }
 
 /// The fields of one slot: the question, if the user chooses or writes it, and the answer.
-fn fields(index: usize, slot: ProfileSlot, min_answer: u32, min_question: u32, texts: &Texts) -> Vec<Field> {
+fn fields(
+    index: usize,
+    slot: ProfileSlot,
+    min_answer: u32,
+    min_question: u32,
+    texts: &Texts,
+) -> Vec<StepField> {
     let name = format!("question-{index}");
     let (question, label) = match slot.kind {
         SlotKind::Mandatory(given) => (None, texts.written(&given.text)),
         SlotKind::Optional(list) => {
-            let option = |listed: &Question| Choice {
+            let option = |listed: &SecurityQuestion| StepChoice {
                 value: listed.id.to_string(),
                 label: texts.written(&listed.text),
             };
             let takes = InputKind::Choice { options: list.iter().map(option).collect(), is_open: false };
-            (Some(Field::new(name, texts.text("choose-a-question"), takes)), texts.text("your-answer"))
+            (Some(StepField::new(name, texts.text("choose-a-question"), takes)), texts.text("your-answer"))
         }
         SlotKind::Own => {
-            let question = Field::typed(name, texts.text("own-question"), Typing::Words);
+            let question = StepField::typed(name, texts.text("own-question"), TextInputKind::Words);
             (Some(question.long(min_question, 300)), texts.text("your-answer"))
         }
     };
-    let question = question.map(|question| Field { value: slot.chosen, ..question });
-    let answer = Field::typed(format!("answer-{index}"), label, Typing::Answer).long(min_answer, 256);
+    let question = question.map(|question| StepField { value: slot.chosen, ..question });
+    let answer =
+        StepField::typed(format!("answer-{index}"), label, TextInputKind::Answer).long(min_answer, 256);
     let hints = Vec::from_iter(slot.is_kept.then(|| texts.text("answer-is-kept")));
-    question.into_iter().chain([Field { hints, ..answer }]).collect()
+    question.into_iter().chain([StepField { hints, ..answer }]).collect()
 }
 
 /// Puts the questions of a registered profile into the form.
@@ -245,10 +255,10 @@ fn keep_choices(slots: &mut [ProfileSlot], profile: &QaProfile) {
 }
 
 /// The result of a step that writes a profile.
-pub(super) fn verdict(end: TicketEnd) -> StepResult {
+pub(super) fn verdict(end: TicketedOutcome) -> StepResult {
     match end {
-        TicketEnd::Refused(error) if error.reason == DirectoryReason::Changed => {
-            StepResult::failed(Failure::from(error).saying(text::PROFILE_CHANGED))
+        TicketedOutcome::Refused(error) if error.reason == DirectoryErrorKind::Changed => {
+            StepResult::failed(AppError::from(error).saying(text::PROFILE_CHANGED))
         }
         end => end.verdict(),
     }
@@ -258,8 +268,8 @@ pub(super) fn verdict(end: TicketEnd) -> StepResult {
 fn answers_of(
     qa: &QaPolicy,
     language: Option<&Language>,
-    form: &Form,
-    problems: &mut Problems,
+    form: &FormData,
+    problems: &mut FieldErrors,
 ) -> Vec<NewAnswer> {
     let mut answers = Vec::new();
     let mut fields = Vec::new();
@@ -273,7 +283,7 @@ fn answers_of(
                 fields.push(index);
             }
             (Some(question), None) if is_too_short(qa, &question) => {
-                let problem = ProfileProblem::QuestionLength { index, min: qa.min_question_length };
+                let problem = QaProfileError::QuestionLength { index, min: qa.min_question_length };
                 problems.add(format!("question-{index}"), text::profile_problem(&problem));
             }
             _ => {}
@@ -292,7 +302,7 @@ fn answers_of(
 }
 
 /// Whether a question that the user wrote is too short. The policy's check misses this if the answer is missing.
-fn is_too_short(qa: &QaPolicy, question: &AskedQuestion) -> bool {
+fn is_too_short(qa: &QaPolicy, question: &ProfileQuestion) -> bool {
     question.origin == QuestionOrigin::UserDefined
         && question.text.chars().count() < qa.min_question_length as usize
 }
@@ -303,10 +313,15 @@ fn place(field: &str) -> (Option<usize>, bool) {
     (parts.and_then(|(_, slot)| slot.parse().ok()), parts.is_some_and(|(kind, _)| kind == "answer"))
 }
 
-fn question_of(kind: &SlotKind, index: usize, form: &Form, problems: &mut Problems) -> Option<AskedQuestion> {
+fn question_of(
+    kind: &SlotKind,
+    index: usize,
+    form: &FormData,
+    problems: &mut FieldErrors,
+) -> Option<ProfileQuestion> {
     let field = format!("question-{index}");
     let given = form.text(&field).unwrap_or("").trim();
-    let listed = |id: QuestionId, text: &str| AskedQuestion {
+    let listed = |id: QuestionId, text: &str| ProfileQuestion {
         origin: QuestionOrigin::Listed(id),
         text: text.to_owned(),
     };
@@ -323,22 +338,22 @@ fn question_of(kind: &SlotKind, index: usize, form: &Form, problems: &mut Proble
             problems.add(field, text::FIELD_CONTROL);
             None
         }
-        SlotKind::Own => Some(AskedQuestion::own(given)),
+        SlotKind::Own => Some(ProfileQuestion::own(given)),
     }
 }
 
 /// The form field that a problem belongs to; none for the form as a whole.
-fn field_of(problem: &ProfileProblem, fields: &[usize]) -> Option<String> {
+fn field_of(problem: &QaProfileError, fields: &[usize]) -> Option<String> {
     let (name, index) = match problem {
-        ProfileProblem::MissingMandatory { .. }
-        | ProfileProblem::OptionalCount { .. }
-        | ProfileProblem::UserDefinedCount { .. } => return None,
-        ProfileProblem::UnknownQuestion { index }
-        | ProfileProblem::RepeatedQuestion { index }
-        | ProfileProblem::QuestionLength { index, .. } => ("question", index),
-        ProfileProblem::AnswerTooShort { index, .. }
-        | ProfileProblem::SameAnswer { index }
-        | ProfileProblem::AnswerInQuestion { index } => ("answer", index),
+        QaProfileError::MissingMandatory { .. }
+        | QaProfileError::OptionalCount { .. }
+        | QaProfileError::UserDefinedCount { .. } => return None,
+        QaProfileError::UnknownQuestion { index }
+        | QaProfileError::RepeatedQuestion { index }
+        | QaProfileError::QuestionLength { index, .. } => ("question", index),
+        QaProfileError::AnswerTooShort { index, .. }
+        | QaProfileError::SameAnswer { index }
+        | QaProfileError::AnswerInQuestion { index } => ("answer", index),
     };
     fields.get(*index).map(|slot| format!("{name}-{slot}"))
 }

@@ -1,11 +1,11 @@
 //! *Enable account*: clears the account's disabled flag. The password stays.
 
-use super::{ActivityHandler, Sample, hooks};
-use crate::failure::Failure;
-use crate::locale::{Key, Texts};
-use crate::run::{Context, StepResult, TicketEnd, under_ticket};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Button, StepForm};
+use super::{ActivityHandler, PreviewContext, hooks};
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts};
+use crate::run::{RunContext, StepResult, TicketedOutcome, under_ticket};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{StepButton, StepForm};
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::EnableAccount;
@@ -25,8 +25,8 @@ impl ActivityHandler for EnableAccount {
         "Enables a disabled account, even if an administrator disabled it."
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-enable"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-enable"))
     }
 
     fn effect(&self, record: &UserRecord) -> Option<String> {
@@ -34,25 +34,30 @@ impl ActivityHandler for EnableAccount {
         Some(format!("Would enable the account.{needless}"))
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>, texts: &Texts) -> Result<StepForm, Failure> {
+    async fn show(
+        &self,
+        _: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
         Ok(form(texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         Some(form(sample.texts))
     }
 
-    async fn submit(&self, context: &Context<'_>, _: &Form) -> Result<StepResult, Failure> {
+    async fn submit(&self, context: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
         let user = context.known_user()?.clone();
         let directory = context.directory(&user).await?;
         let work = async move { directory.enable(&user).await };
         let ticketed = under_ticket(context, TicketKind::Enable, work).await?;
-        hooks::execute_ticketed(context, ticketed, TicketEnd::verdict).await
+        hooks::execute_ticketed(context, ticketed, TicketedOutcome::verdict).await
     }
 }
 
 pub(super) fn form(texts: &Texts) -> StepForm {
     StepForm::new("EnableAccount", texts.text("enable-title"), texts)
         .saying(texts.text("enable-lead").into())
-        .ending_with([Button::new("", texts.text("enable-my-account"))])
+        .ending_with([StepButton::new("", texts.text("enable-my-account"))])
 }

@@ -13,27 +13,32 @@
 //!
 //! [`plan`]: crate::run::plan
 
-use super::script::{FormInput, Script, refusal, refused};
-use crate::failure::Failure;
-use crate::run::{Context, Next, StepCompletion, StepResult, TicketEnd, Ticketed, Values, ask_first};
+use super::script::{FormInput, PreparedScript, refusal, refused};
+use crate::error::AppError;
+use crate::run::{
+    NextStep, RunContext, RunValues, StepCompletion, StepResult, TicketFuture, TicketedOutcome, ask_first,
+};
 use crate::visitor::step_form::StepForm;
 use futures::future::BoxFuture;
-use passquorum_domain::policy::workflow::{Activity, Hooks};
+use passquorum_domain::policy::workflow::{Activity, ActivityHooks};
 use passquorum_domain::ports::ExtensionError;
 use passquorum_domain::types::error_code::ErrorCode;
 
 /// The work that a valid form requests. Nothing happens until it is polled.
-type Work = BoxFuture<'static, Result<StepResult, Failure>>;
+type ActivityFuture = BoxFuture<'static, Result<StepResult, AppError>>;
 
-async fn script<'a>(context: &'a Context<'_>, around: &'a Hooks) -> Result<Script<'a>, Failure> {
-    Script::of(context, &around.script, &around.reads).await
+async fn script<'a>(
+    context: &'a RunContext<'_>,
+    around: &'a ActivityHooks,
+) -> Result<PreparedScript<'a>, AppError> {
+    PreparedScript::of(context, &around.script, &around.reads).await
 }
 
 /// The texts that the script adds to the page. Fails if the script refuses the user.
 pub(super) async fn before_page(
-    context: &Context<'_>,
-    around: Option<&Hooks>,
-) -> Result<Vec<String>, Failure> {
+    context: &RunContext<'_>,
+    around: Option<&ActivityHooks>,
+) -> Result<Vec<String>, AppError> {
     let Some(around) = around else { return Ok(Vec::new()) };
     script(context, around).await?.before_page().await
 }
@@ -52,12 +57,18 @@ pub(super) fn example(activity: &Activity, page: StepForm) -> StepForm {
 }
 
 /// Runs the script but not the command, and returns the values that the run would store.
-pub(super) async fn rehearse(context: &Context<'_>, around: &Hooks) -> Result<Values, Failure> {
+pub(super) async fn rehearse(
+    context: &RunContext<'_>,
+    around: &ActivityHooks,
+) -> Result<RunValues, AppError> {
     script(context, around).await?.before_deed(&FormInput::new()).await?.map_err(refusal)
 }
 
 /// Does the work of a valid form, if the script and command around the activity allow it.
-pub(super) async fn carry_out(context: &Context<'_>, work: Work) -> Result<StepResult, Failure> {
+pub(super) async fn carry_out(
+    context: &RunContext<'_>,
+    work: ActivityFuture,
+) -> Result<StepResult, AppError> {
     let Some(around) = context.activity().and_then(Activity::around) else { return work.await };
     let script = script(context, around).await?;
     let values = match script.before_deed(&FormInput::new()).await? {
@@ -76,31 +87,35 @@ pub(super) async fn carry_out(context: &Context<'_>, work: Work) -> Result<StepR
 
 /// The same for work that is one change under a ticket.
 pub(super) async fn execute_ticketed<T: Send + 'static>(
-    context: &Context<'_>,
-    work: Ticketed<T>,
-    to_result: impl FnOnce(TicketEnd<T>) -> StepResult + Send + 'static,
-) -> Result<StepResult, Failure> {
+    context: &RunContext<'_>,
+    work: TicketFuture<T>,
+    to_result: impl FnOnce(TicketedOutcome<T>) -> StepResult + Send + 'static,
+) -> Result<StepResult, AppError> {
     carry_out(context, Box::pin(async move { work.await.map(to_result) })).await
 }
 
 async fn after_command(
-    command: Ticketed<(Option<String>, Values), ExtensionError>,
-    work: Work,
-) -> Result<StepResult, Failure> {
+    command: TicketFuture<(Option<String>, RunValues), ExtensionError>,
+    work: ActivityFuture,
+) -> Result<StepResult, AppError> {
     Ok(match command.await? {
         // The command's ticket is used, so the progress must change even if the work fails.
-        TicketEnd::Done((None, values)) => keeping(values, work.await.unwrap_or_else(StepResult::failed)),
-        TicketEnd::Done((Some(why), _)) => StepResult::after_ticket(Next::Retry(refused(why))),
-        TicketEnd::Refused(error) => StepResult::failed(error.into()),
+        TicketedOutcome::Done((None, values)) => {
+            keeping(values, work.await.unwrap_or_else(StepResult::failed))
+        }
+        TicketedOutcome::Done((Some(why), _)) => StepResult::after_ticket(NextStep::Retry(refused(why))),
+        TicketedOutcome::Refused(error) => StepResult::failed(error.into()),
         // The command's outcome is unknown, but the activity itself has done nothing.
-        TicketEnd::Unknown => StepResult::failed(Failure::new(ErrorCode::CommandFailed)),
-        TicketEnd::NotOpened(failure) => StepResult::failed(failure),
+        TicketedOutcome::Unknown => StepResult::failed(AppError::new(ErrorCode::CommandFailed)),
+        TicketedOutcome::NotOpened(failure) => StepResult::failed(failure),
     })
 }
 
-fn keeping(values: Values, result: StepResult) -> StepResult {
+fn keeping(values: RunValues, result: StepResult) -> StepResult {
     match result.next {
-        Next::Advance(StepCompletion::Changed | StepCompletion::Unchanged) => StepResult::scripted(values),
+        NextStep::Advance(StepCompletion::Changed | StepCompletion::Unchanged) => {
+            StepResult::scripted(values)
+        }
         _ => result,
     }
 }

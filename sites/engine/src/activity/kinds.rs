@@ -1,25 +1,25 @@
 //! Every kind of activity, with the lenient settings that it has when an administrator adds it to a workflow.
 
 use passquorum_domain::policy::workflow::{
-    AcceptAgreement, Activity, AskedQuestions, AuthenticationMethod, AuthenticationMethods, Captcha,
-    ChangePassword, EditProfile, EnableAccount, Factor, FactorAuthentication, MailCodeAuthentication,
+    AcceptAgreement, Activity, AuthenticationMethod, AuthenticationMethods, Captcha, ChangePassword,
+    EditProfile, EmailCodeAuthentication, EnableAccount, Factor, FactorAuthentication,
     PasscodeAuthentication, PasswordAuthentication, PolicyMethodsAuthentication, QuestionAuthentication,
-    RegisterMethods, RegisterPolicyMethods, RegisterPrivateAddress, ResetPassword, RestartOnError,
-    SubscribeToNotifications, UnlockAccount,
+    QuestionSelection, RegisterMethods, RegisterPolicyMethods, RegisterPrivateAddress, ResetPassword,
+    RestartOnError, SubscribeToNotifications, UnlockAccount,
 };
 
 /// In the order in which the designer lists them.
 pub fn kinds() -> [Activity; 20] {
-    let all_questions = || QuestionAuthentication::asking(AskedQuestions::All);
+    let all_questions = || QuestionAuthentication::asking(QuestionSelection::All);
     [
         Activity::AuthenticateWithPolicyMethods(PolicyMethodsAuthentication {}),
         Activity::AuthenticateWithQuestions(all_questions()),
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
-        Activity::AuthenticateWithMailCode(MailCodeAuthentication::default()),
+        Activity::AuthenticateWithMailCode(EmailCodeAuthentication::default()),
         Activity::AuthenticateWithFactor(FactorAuthentication { factor: Factor::App }),
         Activity::AuthenticationMethods(AuthenticationMethods::any_of(vec![
             AuthenticationMethod::Questions(all_questions()),
-            AuthenticationMethod::MailCode(MailCodeAuthentication::default()),
+            AuthenticationMethod::MailCode(EmailCodeAuthentication::default()),
         ])),
         Activity::AuthenticateWithPasscode(PasscodeAuthentication {}),
         Activity::ResetPassword(ResetPassword {

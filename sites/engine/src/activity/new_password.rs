@@ -1,27 +1,27 @@
 //! The choice of a new password, shared by *Reset password* and *Change password*.
 
-use super::Sample;
+use super::PreviewContext;
 use crate::connected_systems::with_their_rules;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Message, Texts, text};
-use crate::passwords::wording::Reader;
-use crate::passwords::{UserRules, wording};
-use crate::run::{Context, Next, StepResult, TicketEnd};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Button, Field, Paragraph, RuleText, StepForm, Typing};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{Message, MessageKey, Texts, text};
+use crate::passwords::rule_texts::RulesAudience;
+use crate::passwords::{UserRules, rule_texts};
+use crate::run::{NextStep, RunContext, StepResult, TicketedOutcome};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{Paragraph, RuleText, StepButton, StepField, StepForm, TextInputKind};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::directory::RulesSource;
 use passquorum_domain::policy::password_policy::PasswordPolicy;
 use passquorum_domain::policy::password_rules::{PasswordRule, for_first_release};
-use passquorum_domain::ports::{BrokenRule, DirectoryReason};
+use passquorum_domain::ports::{DirectoryErrorKind, PasswordRuleError};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_rules::requirement::Requirement;
+use passquorum_rules::requirement::PasswordRequirement;
 use passquorum_rules::rule::{DictionaryRule, Rule};
 
 /// Reads the new password. Returns none unless it is valid and its confirmation matches.
-pub fn chosen(form: &Form, problems: &mut Problems) -> Option<Password> {
+pub fn chosen(form: &FormData, problems: &mut FieldErrors) -> Option<Password> {
     let new = problems.take("new", form.password("new"));
     let confirm = problems.take("confirm", form.password("confirm"));
     let new = new?;
@@ -34,7 +34,7 @@ pub fn chosen(form: &Form, problems: &mut Problems) -> Option<Password> {
 }
 
 /// The rules for the run's user.
-pub(super) async fn rules_for(context: &Context<'_>) -> Result<UserRules, Failure> {
+pub(super) async fn rules_for(context: &RunContext<'_>) -> Result<UserRules, AppError> {
     let directory = context.directory(context.known_user()?).await?;
     let owner = context.password_owner().await?;
     let record = owner.record.clone();
@@ -43,29 +43,29 @@ pub(super) async fn rules_for(context: &Context<'_>) -> Result<UserRules, Failur
 }
 
 /// Fails for an account with *User cannot change password*.
-pub(super) async fn may_choose(context: &Context<'_>) -> Result<(), Failure> {
+pub(super) async fn may_choose(context: &RunContext<'_>) -> Result<(), AppError> {
     if context.password_owner().await?.may_change {
         return Ok(());
     }
-    Err(Failure::new(ErrorCode::Forbidden).saying(Key("password-is-managed")))
+    Err(AppError::new(ErrorCode::Forbidden).saying(MessageKey("password-is-managed")))
 }
 
 /// Whether the rules may differ between the users of one management policy.
-pub(super) fn has_password_policies(context: &Context<'_>) -> bool {
+pub(super) fn has_password_policies(context: &RunContext<'_>) -> bool {
     context.config().general.passwords.active().next().is_some()
 }
 
-fn reader(ask_current: bool) -> Reader {
-    if ask_current { Reader::ChangingUser } else { Reader::ResettingUser }
+fn reader(ask_current: bool) -> RulesAudience {
+    if ask_current { RulesAudience::ChangingUser } else { RulesAudience::ResettingUser }
 }
 
 /// The page that asks for a new password.
 pub(super) async fn page(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     ask_current: bool,
     rules: &UserRules,
     texts: &Texts,
-) -> Result<StepForm, Failure> {
+) -> Result<StepForm, AppError> {
     if let Some(page) = detailed_page(context, ask_current, rules).await? {
         return Ok(page);
     }
@@ -75,10 +75,10 @@ pub(super) async fn page(
 
 /// That page, if it has more to show than a list of [`PasswordRule`]s can express.
 pub(super) async fn detailed_page(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     ask_current: bool,
     rules: &UserRules,
-) -> Result<Option<StepForm>, Failure> {
+) -> Result<Option<StepForm>, AppError> {
     // Only a user who has proved who they are learns where they have accounts.
     let accounts = if rules.domain().is_some() { context.connected_accounts().await? } else { &[] };
     let systems: Vec<_> =
@@ -99,27 +99,29 @@ pub(super) async fn detailed_page(
     Ok(Some(form))
 }
 
-fn shows_names(context: &Context<'_>) -> bool {
+fn shows_names(context: &RunContext<'_>) -> bool {
     context.config().general.personal_data == PersonalData::Shown
 }
 
 /// The user's names that the `basic` rules forbid, if the page may show them.
 pub(super) fn forbidden_names(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     basic: &[PasswordRule],
     rules: &UserRules,
 ) -> Vec<String> {
     let requirements = basic.iter().flat_map(|rule| Rule::from(rule).requirements());
     let owner = Some(rules.owner()).filter(|_| shows_names(context));
     let names = requirements.filter_map(|requirement| match requirement.standalone(owner)? {
-        Requirement::NoWords(names) => Some(names.words.iter().map(str::to_owned).collect::<Vec<_>>()),
+        PasswordRequirement::NoWords(names) => {
+            Some(names.words.iter().map(str::to_owned).collect::<Vec<_>>())
+        }
         _ => None,
     });
     names.flatten().collect()
 }
 
 /// A preview of the page.
-pub(super) fn example(ask_current: bool, sample: &Sample<'_>) -> StepForm {
+pub(super) fn example(ask_current: bool, sample: &PreviewContext<'_>) -> StepForm {
     let rules = for_first_release(&sample.policy.password_rules, None);
     form(ask_current, &rules, &[], sample.texts)
 }
@@ -132,12 +134,14 @@ pub(super) fn form(ask_current: bool, rules: &[PasswordRule], names: &[String], 
     };
     let words = names.iter().map(String::as_str).collect();
     let no_names =
-        Requirement::NoWords(DictionaryRule { words, anywhere: true, ..DictionaryRule::default() });
-    let for_browser = |requirement: &Requirement| match requirement {
-        Requirement::NoNames | Requirement::NoProperties(_) => (!names.is_empty()).then(|| no_names.clone()),
+        PasswordRequirement::NoWords(DictionaryRule { words, anywhere: true, ..DictionaryRule::default() });
+    let for_browser = |requirement: &PasswordRequirement| match requirement {
+        PasswordRequirement::NoNames | PasswordRequirement::NoProperties(_) => {
+            (!names.is_empty()).then(|| no_names.clone())
+        }
         other => other.standalone(None),
     };
-    let lines = wording::lines(
+    let lines = rule_texts::lines(
         &policy,
         policy.with_domain(None).into_iter(),
         for_browser,
@@ -148,36 +152,38 @@ pub(super) fn form(ask_current: bool, rules: &[PasswordRule], names: &[String], 
 }
 
 fn with_lines(ask_current: bool, rules: Vec<RuleText>, texts: &Texts) -> StepForm {
-    let field = |name, Key(label), typing| Field::typed(name, texts.text(label), typing);
-    let current = ask_current.then(|| field("current", Key("label-current-password"), Typing::Password));
-    let new = Field { rules, ..field("new", Key("label-new-password"), Typing::NewPassword) };
-    let confirm = field("confirm", Key("label-new-password-again"), Typing::NewPassword);
+    let field = |name, MessageKey(label), typing| StepField::typed(name, texts.text(label), typing);
+    let current =
+        ask_current.then(|| field("current", MessageKey("label-current-password"), TextInputKind::Password));
+    let new =
+        StepField { rules, ..field("new", MessageKey("label-new-password"), TextInputKind::NewPassword) };
+    let confirm = field("confirm", MessageKey("label-new-password-again"), TextInputKind::NewPassword);
     let kind = if ask_current { "ChangePassword" } else { "ResetPassword" };
     StepForm::new(kind, texts.text("new-password-title"), texts)
         .asking(current.into_iter().chain([new, confirm]))
-        .ending_with([Button::new("", texts.text("set-new-password"))])
+        .ending_with([StepButton::new("", texts.text("set-new-password"))])
 }
 
 /// The result for the directory's answer. If the domain's policy refuses the password, the user may try another.
 /// `reuse` is the refusal by the realm's own rule on history.
-pub(super) fn verdict(end: TicketEnd, reuse: Option<Message>) -> StepResult {
+pub(super) fn verdict(end: TicketedOutcome, reuse: Option<Message>) -> StepResult {
     match end {
-        TicketEnd::Refused(error) if error.reason.refuses_password() => {
-            let mut problems = Problems::default();
+        TicketedOutcome::Refused(error) if error.reason.refuses_password() => {
+            let mut problems = FieldErrors::default();
             problems.add("new", reuse.unwrap_or_else(|| refusal(error.reason)));
-            StepResult::after_ticket(Next::Retry(problems))
+            StepResult::after_ticket(NextStep::Retry(problems))
         }
         end => end.verdict(),
     }
 }
 
 /// The directory's refusal of a password in words, with the rule if the server names it.
-pub(crate) fn refusal(reason: DirectoryReason) -> Message {
+pub(crate) fn refusal(reason: DirectoryErrorKind) -> Message {
     match reason {
-        DirectoryReason::PasswordRule(BrokenRule::TooShort) => Key("directory-too-short"),
-        DirectoryReason::PasswordRule(BrokenRule::TooSimple) => Key("directory-too-simple"),
-        DirectoryReason::PasswordRule(BrokenRule::TooYoung) => Key("password-too-young"),
-        DirectoryReason::PasswordRule(BrokenRule::UsedBefore) => Key("password-used-before"),
+        DirectoryErrorKind::PasswordRule(PasswordRuleError::TooShort) => MessageKey("directory-too-short"),
+        DirectoryErrorKind::PasswordRule(PasswordRuleError::TooSimple) => MessageKey("directory-too-simple"),
+        DirectoryErrorKind::PasswordRule(PasswordRuleError::TooYoung) => MessageKey("password-too-young"),
+        DirectoryErrorKind::PasswordRule(PasswordRuleError::UsedBefore) => MessageKey("password-used-before"),
         _ => text::DOMAIN_REFUSES_PASSWORD,
     }
     .into()

@@ -1,11 +1,11 @@
 //! The two activities that stand for a policy's list of methods. A run has the list's own steps in their place, so they
 //! have no page.
 
-use super::{ActivityHandler, Sample, no_page};
-use crate::failure::Failure;
+use super::{ActivityHandler, PreviewContext, no_page};
+use crate::error::AppError;
 use crate::locale::Texts;
-use crate::run::{Context, StepResult};
-use crate::visitor::Form;
+use crate::run::{RunContext, StepResult};
+use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::{PolicyMethodsAuthentication, RegisterPolicyMethods};
@@ -24,15 +24,15 @@ impl ActivityHandler for PolicyMethodsAuthentication {
         "Asks for the methods on the policy's Methods tab."
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>, _: &Texts) -> Result<StepForm, Failure> {
+    async fn show(&self, _: &RunContext<'_>, _: Option<&FormData>, _: &Texts) -> Result<StepForm, AppError> {
         Err(no_page())
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, _: &PreviewContext<'_>) -> Option<StepForm> {
         None
     }
 
-    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<StepResult, Failure> {
+    async fn submit(&self, _: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
         Err(no_page())
     }
 }
@@ -51,15 +51,15 @@ impl ActivityHandler for RegisterPolicyMethods {
         "Lets the user register the methods on the policy's Methods tab, until they can pass a reset."
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>, _: &Texts) -> Result<StepForm, Failure> {
+    async fn show(&self, _: &RunContext<'_>, _: Option<&FormData>, _: &Texts) -> Result<StepForm, AppError> {
         Err(no_page())
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, _: &PreviewContext<'_>) -> Option<StepForm> {
         None
     }
 
-    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<StepResult, Failure> {
+    async fn submit(&self, _: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
         Err(no_page())
     }
 }

@@ -6,37 +6,37 @@
 //! other address. The code is spent before a command around the activity runs, so a user whom the command refuses needs
 //! a new code.
 
-use super::mail_code::{self, Proof};
-use super::{ActivityHandler, Sample, confirm, edit_profile, hooks};
-use crate::configuration::settings::{Entry, Setting, setting};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts, text};
-use crate::methods::guard::{ChangePermit, Clearance};
+use super::email_code::{self, CodePurpose};
+use super::{ActivityHandler, PreviewContext, confirm, edit_profile, hooks};
+use crate::configuration::settings::{Setting, SettingInput, setting};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts, text};
+use crate::methods::guard::{ChangePermit, GuardDecision};
 use crate::notify;
-use crate::profiles::kept_answers;
-use crate::profiles::profile_store::{self, Registered, Stored};
-use crate::run::{Context, StepResult, Within, aside, taking_away};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Button, Field, Paragraph, StepForm, Typing};
+use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
+use crate::profiles::stored_answers;
+use crate::run::{ActivityState, RunContext, StepResult, aside, taking_away};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
 use passquorum_domain::directory::{UserRecord, UserRef};
-use passquorum_domain::mail::MailAddress;
-use passquorum_domain::policy::profile::{HeldProfile, RequirementsDigest};
+use passquorum_domain::email::EmailAddress;
+use passquorum_domain::policy::profile::{DirectoryProfile, RequirementsDigest};
 use passquorum_domain::policy::qa::QaProfile;
-use passquorum_domain::policy::workflow::{MailCodeAuthentication, RegisterPrivateAddress};
+use passquorum_domain::policy::workflow::{EmailCodeAuthentication, RegisterPrivateAddress};
 use passquorum_domain::ports::{Directory, DirectoryError};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
 use std::sync::Arc;
 
-const ADDRESS: &str = "address";
+const ADDRESS_FIELD: &str = "address";
 /// The button that continues without a change.
-const KEEP: &str = "keep";
+const KEEP_BUTTON: &str = "keep";
 /// The button that removes the address.
-const REMOVE: &str = "remove";
+const REMOVE_BUTTON: &str = "remove";
 /// The button that leads back to the address.
-const OTHER: &str = "other";
+const OTHER_ADDRESS_BUTTON: &str = "other";
 
 #[async_trait]
 impl ActivityHandler for RegisterPrivateAddress {
@@ -58,13 +58,13 @@ impl ActivityHandler for RegisterPrivateAddress {
                 "required",
                 "Every user must have a private address",
                 "Otherwise users can continue without one, and remove theirs.",
-                Entry::Check,
+                SettingInput::Checkbox,
             )]
         }
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-private-address"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-private-address"))
     }
 
     fn effect(&self, _: &UserRecord) -> Option<String> {
@@ -73,34 +73,34 @@ impl ActivityHandler for RegisterPrivateAddress {
 
     async fn show(
         &self,
-        context: &Context<'_>,
-        input: Option<&Form>,
+        context: &RunContext<'_>,
+        input: Option<&FormData>,
         texts: &Texts,
-    ) -> Result<StepForm, Failure> {
+    ) -> Result<StepForm, AppError> {
         if let Some(page) = confirmation_page(context, self).await? {
             return Ok(page);
         }
         if let Some(address) = &context.progress.within.address {
-            let code = MailCodeAuthentication::default();
+            let code = EmailCodeAuthentication::default();
             return Ok(code_form(
                 address.as_str().to_owned(),
                 code.digits,
-                mail_code::life_minutes(code),
+                email_code::life_minutes(code),
                 texts,
             ));
         }
         Ok(form(masked_address(context).await?, input_address(input), !self.required, texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         Some(form(None, String::new(), !self.required, sample.texts))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         // A user whom the script refused the page can still send its form. Check that now, since a code is mailed
         // before the script's other phases and the command run.
         hooks::before_page(context, self.around.as_deref()).await?;
-        if form.text(KEEP).is_some() && may_keep(context, self).await? {
+        if form.text(KEEP_BUTTON).is_some() && may_keep(context, self).await? {
             return nothing(context).await;
         }
         let permit = match confirm::permit(context, form).await? {
@@ -109,55 +109,58 @@ impl ActivityHandler for RegisterPrivateAddress {
         };
         match &context.progress.within.address {
             None => choose(context, self, permit, form).await,
-            Some(_) if form.text(OTHER).is_some() => Ok(StepResult::stay(Within::default())),
+            Some(_) if form.text(OTHER_ADDRESS_BUTTON).is_some() => {
+                Ok(StepResult::stay(ActivityState::default()))
+            }
             Some(address) => take_code(context, permit, address, form).await,
         }
     }
 
     fn shows_again(&self, field: &str) -> bool {
-        field == ADDRESS
+        field == ADDRESS_FIELD
     }
 }
 
 /// The page on which the user shows a factor first, if they must.
 pub(super) async fn confirmation_page(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     settings: &RegisterPrivateAddress,
-) -> Result<Option<StepForm>, Failure> {
+) -> Result<Option<StepForm>, AppError> {
     let Some(mut page) = confirm::page(context).await? else { return Ok(None) };
     if may_keep(context, settings).await? {
-        page.buttons.push(Button::new(KEEP, context.texts().text("confirm-skip")));
+        page.buttons.push(StepButton::new(KEEP_BUTTON, context.texts().text("confirm-skip")));
     }
     Ok(Some(page))
 }
 
-pub(super) async fn masked_address(context: &Context<'_>) -> Result<Option<String>, Failure> {
+pub(super) async fn masked_address(context: &RunContext<'_>) -> Result<Option<String>, AppError> {
     Ok(present_address(context).await?.map(|address| address.masked()))
 }
 
-pub(super) fn input_address(input: Option<&Form>) -> String {
-    input.and_then(|form| form.text(ADDRESS)).unwrap_or("").to_owned()
+pub(super) fn input_address(input: Option<&FormData>) -> String {
+    input.and_then(|form| form.text(ADDRESS_FIELD)).unwrap_or("").to_owned()
 }
 
-const KIND: &str = "RegisterPrivateAddress";
+const FORM_KIND: &str = "RegisterPrivateAddress";
 
 /// The form that asks for the address.
 pub(super) fn form(present: Option<String>, typed: String, optional: bool, texts: &Texts) -> StepForm {
-    let address = Field::typed(ADDRESS, texts.text("private-address"), Typing::MailAddress).long(None, 254);
-    let mut form = StepForm::new(KIND, texts.text("private-title"), texts)
+    let address = StepField::typed(ADDRESS_FIELD, texts.text("private-address"), TextInputKind::MailAddress)
+        .long(None, 254);
+    let mut form = StepForm::new(FORM_KIND, texts.text("private-title"), texts)
         .saying(Paragraph::soft([texts.text("private-lead")]))
-        .asking([Field { value: typed, ..address }])
-        .ending_with([Button::new("", texts.text("send-code"))]);
-    let mut offer = |name, Key(label)| form.buttons.push(Button::new(name, texts.text(label)));
+        .asking([StepField { value: typed, ..address }])
+        .ending_with([StepButton::new("", texts.text("send-code"))]);
+    let mut offer = |name, MessageKey(label)| form.buttons.push(StepButton::new(name, texts.text(label)));
     match present {
         Some(present) => {
-            offer(KEEP, Key("private-keep"));
+            offer(KEEP_BUTTON, MessageKey("private-keep"));
             if optional {
-                offer(REMOVE, Key("private-remove"));
+                offer(REMOVE_BUTTON, MessageKey("private-remove"));
             }
             form.text.push(Paragraph::about(texts.text("private-present"), present));
         }
-        None if optional => offer(KEEP, Key("private-without")),
+        None if optional => offer(KEEP_BUTTON, MessageKey("private-without")),
         None => {}
     }
     form
@@ -165,33 +168,41 @@ pub(super) fn form(present: Option<String>, typed: String, optional: bool, texts
 
 /// The form that asks for the code that was sent to the address.
 pub(super) fn code_form(to: String, digits: u8, minutes: u64, texts: &Texts) -> StepForm {
-    let another = Button::new(mail_code::SEND, texts.text("send-another-code"));
-    let other = Button::new(OTHER, texts.text("private-other"));
-    mail_code::with_code(KIND, Key("private-sent-to"), to, digits, minutes, texts, [another, other])
+    let another = StepButton::new(email_code::SEND_BUTTON, texts.text("send-another-code"));
+    let other = StepButton::new(OTHER_ADDRESS_BUTTON, texts.text("private-other"));
+    email_code::with_code(
+        FORM_KIND,
+        MessageKey("private-sent-to"),
+        to,
+        digits,
+        minutes,
+        texts,
+        [another, other],
+    )
 }
 
 /// Handles the first page: the user types an address or removes the present one.
 async fn choose(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     settings: &RegisterPrivateAddress,
     permit: ChangePermit,
-    form: &Form,
-) -> Result<StepResult, Failure> {
-    let profile = Present::read(context).await?;
+    form: &FormData,
+) -> Result<StepResult, AppError> {
+    let profile = CurrentProfile::read(context).await?;
     let has_one = profile.registered.profile.private_address.is_some();
-    if form.text(REMOVE).is_some() && has_one && !settings.required {
+    if form.text(REMOVE_BUTTON).is_some() && has_one && !settings.required {
         return profile.written_with(context, permit, None).await;
     }
     let record = profile.directory.read(&profile.user).await?;
-    let mut problems = Problems::default();
-    let typed = form.text(ADDRESS).unwrap_or("");
-    match problems.take(ADDRESS, private(context, &record, typed)) {
+    let mut problems = FieldErrors::default();
+    let typed = form.text(ADDRESS_FIELD).unwrap_or("");
+    match problems.take(ADDRESS_FIELD, private(context, &record, typed)) {
         Some(address) => send(context, &record, address).await,
         None => Ok(StepResult::retry(problems)),
     }
 }
 
-async fn present_address(context: &Context<'_>) -> Result<Option<MailAddress>, Failure> {
+async fn present_address(context: &RunContext<'_>) -> Result<Option<EmailAddress>, AppError> {
     let user = context.known_user()?;
     Ok(profile_store::read(&context.app.ports, &*context.directory(user).await?, user)
         .await?
@@ -199,32 +210,32 @@ async fn present_address(context: &Context<'_>) -> Result<Option<MailAddress>, F
 }
 
 /// Whether the user may continue without a change.
-async fn may_keep(context: &Context<'_>, settings: &RegisterPrivateAddress) -> Result<bool, Failure> {
+async fn may_keep(context: &RunContext<'_>, settings: &RegisterPrivateAddress) -> Result<bool, AppError> {
     Ok(!settings.required || present_address(context).await?.is_some())
 }
 
 /// Removes the address of a user who has just used a passcode: an attacker who had taken the account over may have registered it.
-pub(super) async fn drop_after_passcode(context: &Context<'_>) -> Result<(), Failure> {
+pub(super) async fn drop_after_passcode(context: &RunContext<'_>) -> Result<(), AppError> {
     let Some(former) = present_address(context).await? else { return Ok(()) };
-    let Clearance::Granted(permit) = context.clearance_by_passcode().await? else {
-        return Err(Failure::new(ErrorCode::Forbidden));
+    let GuardDecision::Granted(permit) = context.clearance_by_passcode().await? else {
+        return Err(AppError::new(ErrorCode::Forbidden));
     };
-    let work = Present::read(context).await?.write(context, permit, None)?;
+    let work = CurrentProfile::read(context).await?.write(context, permit, None)?;
     aside(context, former, TicketKind::WritePrivateAddress, work).await
 }
 
 /// Work that changes nothing. The script or command around the activity may still refuse the user.
-async fn nothing(context: &Context<'_>) -> Result<StepResult, Failure> {
+async fn nothing(context: &RunContext<'_>) -> Result<StepResult, AppError> {
     hooks::carry_out(context, Box::pin(async { Ok(StepResult::changed()) })).await
 }
 
 /// Parses the typed address. Refuses the organisation's own mail domains: a user who has forgotten their password
 /// probably cannot read mail there.
-fn private(context: &Context<'_>, record: &UserRecord, typed: &str) -> Result<MailAddress, Key> {
+fn private(context: &RunContext<'_>, record: &UserRecord, typed: &str) -> Result<EmailAddress, MessageKey> {
     if typed.trim().is_empty() {
         return Err(text::FIELD_EMPTY);
     }
-    let address: MailAddress = typed.parse().map_err(|_| text::NOT_AN_ADDRESS)?;
+    let address: EmailAddress = typed.parse().map_err(|_| text::NOT_AN_ADDRESS)?;
     let at_work = notify::address(record);
     let sender = context.config().general.mail.as_ref().map(|mail| &mail.sender);
     if at_work.iter().chain(sender).any(|own| own.shares_domain(&address)) {
@@ -234,16 +245,17 @@ fn private(context: &Context<'_>, record: &UserRecord, typed: &str) -> Result<Ma
 }
 
 async fn send(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     record: &UserRecord,
-    address: MailAddress,
-) -> Result<StepResult, Failure> {
-    let code = MailCodeAuthentication::default();
-    let proof = Proof::Address(&address);
-    let sent = mail_code::send(context, code, proof, Some((record, &address))).await?;
+    address: EmailAddress,
+) -> Result<StepResult, AppError> {
+    let code = EmailCodeAuthentication::default();
+    let proof = CodePurpose::Address(&address);
+    let sent = email_code::send(context, code, proof, Some((record, &address))).await?;
     Ok(match sent {
         Ok(()) => {
-            let within = Within { code_sent: true, address: Some(address), ..Within::default() };
+            let within =
+                ActivityState { code_sent: true, address: Some(address), ..ActivityState::default() };
             StepResult::stay(within)
         }
         Err(problems) => StepResult::retry(problems),
@@ -252,19 +264,19 @@ async fn send(
 
 /// Takes the code that went to the address, or sends another one there.
 async fn take_code(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     permit: ChangePermit,
-    address: &MailAddress,
-    form: &Form,
-) -> Result<StepResult, Failure> {
+    address: &EmailAddress,
+    form: &FormData,
+) -> Result<StepResult, AppError> {
     // Read the profile first, so that a failure does not cost the user a code.
-    let profile = Present::read(context).await?;
-    if form.text(mail_code::SEND).is_some() {
+    let profile = CurrentProfile::read(context).await?;
+    if form.text(email_code::SEND_BUTTON).is_some() {
         let record = profile.directory.read(&profile.user).await?;
         return send(context, &record, address.clone()).await;
     }
-    let code = MailCodeAuthentication::default();
-    let result = mail_code::take(context, code, Proof::Address(address), form).await?;
+    let code = EmailCodeAuthentication::default();
+    let result = email_code::take(context, code, CodePurpose::Address(address), form).await?;
     if !result.is_passed() {
         return Ok(result);
     }
@@ -276,30 +288,30 @@ async fn take_code(
 }
 
 /// The person's profile as the directory has it now.
-struct Present {
+struct CurrentProfile {
     directory: Arc<dyn Directory>,
     user: UserRef,
-    held: HeldProfile,
-    registered: Registered,
+    held: DirectoryProfile,
+    registered: RegisteredProfile,
 }
 
-impl Present {
+impl CurrentProfile {
     /// Reads the profile. Fails for a foreign value, or for questions that were written outside passquorum: storing an
     /// address would either make them valid again or lose them. The user has to choose new questions first.
-    async fn read(context: &Context<'_>) -> Result<Self, Failure> {
+    async fn read(context: &RunContext<'_>) -> Result<Self, AppError> {
         let user = context.known_user()?.clone();
         let directory = context.directory(&user).await?;
         let held = directory.read_profile(&user).await?;
         let registered = match profile_store::open(&context.app.ports, &user, &held) {
-            Stored::Profile(registered) => registered,
-            Stored::Rewritten(registered) if registered.has_questions() => {
-                return Err(Failure::new(ErrorCode::ProfileRewritten).saying(text::QUESTIONS_FIRST));
+            StoredProfile::Profile(registered) => registered,
+            StoredProfile::Rewritten(registered) if registered.has_questions() => {
+                return Err(AppError::new(ErrorCode::ProfileRewritten).saying(text::QUESTIONS_FIRST));
             }
-            Stored::Nothing | Stored::Rewritten(_) => {
-                Registered { profile: QaProfile::default(), made_under: RequirementsDigest::NONE }
+            StoredProfile::Empty | StoredProfile::Rewritten(_) => {
+                RegisteredProfile { profile: QaProfile::default(), made_under: RequirementsDigest::NONE }
             }
-            Stored::Foreign => {
-                return Err(Failure::new(ErrorCode::ForeignValue).saying(text::QUESTIONS_FIRST));
+            StoredProfile::Foreign => {
+                return Err(AppError::new(ErrorCode::ForeignValue).saying(text::QUESTIONS_FIRST));
             }
         };
         Ok(Self { directory, user, held, registered })
@@ -308,10 +320,10 @@ impl Present {
     /// The step that replaces the profile's address with this one, or removes it.
     async fn written_with(
         self,
-        context: &Context<'_>,
+        context: &RunContext<'_>,
         permit: ChangePermit,
-        address: Option<MailAddress>,
-    ) -> Result<StepResult, Failure> {
+        address: Option<EmailAddress>,
+    ) -> Result<StepResult, AppError> {
         let former =
             self.registered.profile.private_address.clone().filter(|former| Some(former) != address.as_ref());
         let work = self.write(context, permit, address)?;
@@ -321,20 +333,20 @@ impl Present {
 
     fn write(
         self,
-        context: &Context<'_>,
+        context: &RunContext<'_>,
         permit: ChangePermit,
-        address: Option<MailAddress>,
-    ) -> Result<impl Future<Output = Result<(), DirectoryError>> + use<>, Failure> {
-        let Self { directory, user, held, registered: Registered { profile, made_under } } = self;
+        address: Option<EmailAddress>,
+    ) -> Result<impl Future<Output = Result<(), DirectoryError>> + use<>, AppError> {
+        let Self { directory, user, held, registered: RegisteredProfile { profile, made_under } } = self;
         let ports = &context.app.ports;
         // Seal the kept answers again too. Otherwise they would stay under an older key, unnoticed inside a newly
         // sealed profile.
-        let profile = kept_answers::sealed_anew(&*ports.vault, user.guid, profile)?;
+        let profile = stored_answers::sealed_anew(&*ports.vault, user.guid, profile)?;
         let profile = QaProfile { private_address: address, ..profile };
         let next = if profile == QaProfile::default() {
             None
         } else {
-            let registered = Registered { profile, made_under };
+            let registered = RegisteredProfile { profile, made_under };
             Some(profile_store::seal_for(ports, &user, registered, &held)?)
         };
         Ok(async move { profile_store::write(&permit, &*directory, &user, &held, next.as_ref()).await })

@@ -5,30 +5,30 @@ mod overview;
 
 use super::check_factor::verdict;
 use super::choose_method::can_pass_list;
-use super::confirm::{self, BACK};
-use super::{ActivityHandler, Sample, handler};
-use crate::configuration::settings::{Entry, Named, Setting, explained, named, setting};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts};
+use super::confirm::{self, BACK_BUTTON};
+use super::{ActivityHandler, PreviewContext, handler};
+use crate::configuration::settings::{Setting, SettingInput, SettingOption, explained, named, setting};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts};
 use crate::methods;
+use crate::methods::credential_emails::CredentialOwner;
 use crate::methods::credentials::CredentialSummary;
-use crate::methods::guard::{ChangePermit, Clearance};
-use crate::methods::method_mails::Owner;
+use crate::methods::guard::{ChangePermit, GuardDecision};
 use crate::methods::{MethodOutcome, credential_changes, credentials};
-use crate::run::{Context, Detour, Next, StepCompletion, StepResult, Within};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Button, StepForm};
+use crate::run::{ActivityState, NestedDialogue, NextStep, RunContext, StepCompletion, StepResult};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{StepButton, StepForm};
 use async_trait::async_trait;
-use overview::{MethodOverview, Pressed};
+use overview::{MethodOverview, OverviewAction};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{
-    Activity, EditProfile, Factor, RegisterMethods, RegisterPrivateAddress, Registrable, RegistrationGoal,
-    Strength,
+    Activity, EditProfile, Factor, MethodStrength, RegisterMethods, RegisterPrivateAddress,
+    RegistrableMethod, RegistrationGoal,
 };
 
-const OFFERED: &[Named] = &[
+const METHOD_OPTIONS: &[SettingOption] = &[
     explained("passkey", "Passkeys", "They need the address of the sites, on the Factors page."),
     named("app", "Authenticator apps"),
     explained("phone", "A phone number", "It needs a provider that sends to registered numbers."),
@@ -54,36 +54,43 @@ impl ActivityHandler for RegisterMethods {
     fn settings(&self) -> &'static [Setting] {
         const {
             &[
-                setting("offered", "What users can register", "", Entry::Several(OFFERED)),
+                setting("offered", "What users can register", "", SettingInput::MultiChoice(METHOD_OPTIONS)),
                 setting(
                     "least",
                     "How many of these a user needs",
                     "With fewer they cannot continue.",
-                    Entry::Number,
+                    SettingInput::Number,
                 ),
             ]
         }
     }
 
-    fn part(&self) -> Option<Key> {
-        self.goal.is_for_everybody().then_some(Key("part-register-methods"))
+    fn part(&self) -> Option<MessageKey> {
+        self.goal.is_for_everybody().then_some(MessageKey("part-register-methods"))
     }
 
     fn effect(&self, _: &UserRecord) -> Option<String> {
         Some("Would store the methods that the user adds, and remove those that they remove.".to_owned())
     }
 
-    async fn show(&self, context: &Context<'_>, form: Option<&Form>, _: &Texts) -> Result<StepForm, Failure> {
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        form: Option<&FormData>,
+        _: &Texts,
+    ) -> Result<StepForm, AppError> {
         let texts = context.texts();
         let factors = &context.config().general.factors;
         let (detour, ways) = match (context.clearance().await?, registering(context)) {
-            (Clearance::Confirm(ways), _) => (confirm::factor_page(context, &ways).await?, Some(ways)),
-            (Clearance::Granted(_), None) => (None, None),
-            (Clearance::Granted(permit), Some(Registration::Credential(kind))) => {
+            (GuardDecision::NeedsConfirmation(ways), _) => {
+                (confirm::factor_page(context, &ways).await?, Some(ways))
+            }
+            (GuardDecision::Granted(_), None) => (None, None),
+            (GuardDecision::Granted(permit), Some(RegistrationTarget::Credential(kind))) => {
                 let page = methods::enrolment(kind, factors, permit)?.form(&context.claim(&kind)).await?;
                 (Some(page.filled_from(form)), None)
             }
-            (Clearance::Granted(_), Some(Registration::Activity(activity))) => {
+            (GuardDecision::Granted(_), Some(RegistrationTarget::Activity(activity))) => {
                 (Some(handler(&activity).show(context, form, &texts).await?), None)
             }
         };
@@ -91,45 +98,47 @@ impl ActivityHandler for RegisterMethods {
             let overview = MethodOverview::read(context, self).await?;
             return Ok(overview.form(ways.as_deref(), factors, &texts));
         };
-        page.buttons.push(Button::new(BACK, texts.text("methods-back")));
-        Ok(StepForm { kind: methods::REGISTRATION.to_owned(), ..page })
+        page.buttons.push(StepButton::new(BACK_BUTTON, texts.text("methods-back")));
+        Ok(StepForm { kind: methods::REGISTRATION_FORM_KIND.to_owned(), ..page })
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         self.part().map(|_| MethodOverview::empty(self).form(None, sample.factors, sample.texts))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         let overview = context.progress.within.afresh();
-        if form.text(BACK).is_some() {
+        if form.text(BACK_BUTTON).is_some() {
             // The next dialogue gets other keys and codes.
-            return Ok(StepResult::after_ticket(Next::Stay(overview)));
+            return Ok(StepResult::after_ticket(NextStep::Stay(overview)));
         }
         let permit = match context.clearance().await? {
-            Clearance::Granted(permit) => permit,
-            Clearance::Confirm(ways) => {
+            GuardDecision::Granted(permit) => permit,
+            GuardDecision::NeedsConfirmation(ways) => {
                 return unconfirmed(context, self, &ways, form).await;
             }
         };
         match registering(context) {
             None => press(context, self, permit, form).await,
-            Some(Registration::Credential(kind)) => {
+            Some(RegistrationTarget::Credential(kind)) => {
                 let turn = enrol(context, kind, permit, form).await?;
                 Ok(verdict(
                     context,
                     turn,
-                    Strength::of_kind(kind),
-                    StepResult::after_ticket(Next::Stay(overview)),
+                    MethodStrength::of_kind(kind),
+                    StepResult::after_ticket(NextStep::Stay(overview)),
                 ))
             }
-            Some(Registration::Activity(activity)) => {
+            Some(RegistrationTarget::Activity(activity)) => {
                 let detour = context.progress.within.detour.clone();
                 let mut result = handler(&activity).submit(context, form).await?;
                 result.next = match result.next {
-                    Next::Advance(StepCompletion::Changed | StepCompletion::Unchanged) => {
-                        Next::Stay(overview)
+                    NextStep::Advance(StepCompletion::Changed | StepCompletion::Unchanged) => {
+                        NextStep::Stay(overview)
                     }
-                    Next::Stay(within) if !result.ticket_used => Next::Stay(Within { detour, ..within }),
+                    NextStep::Stay(within) if !result.ticket_used => {
+                        NextStep::Stay(ActivityState { detour, ..within })
+                    }
                     other => other,
                 };
                 Ok(result)
@@ -138,109 +147,111 @@ impl ActivityHandler for RegisterMethods {
     }
 
     fn shows_again(&self, field: &str) -> bool {
-        [credentials::NAME, "number", "address"].contains(&field) || field.starts_with("question-")
+        [credentials::NAME_FIELD, "number", "address"].contains(&field) || field.starts_with("question-")
     }
 }
 
 /// What the user is registering.
-enum Registration {
+enum RegistrationTarget {
     Credential(CredentialKind),
     /// A part of the profile, by the activity for it.
     Activity(Activity),
 }
 
-fn registering(context: &Context<'_>) -> Option<Registration> {
-    let Some(Detour::Register(what)) = context.progress.within.detour else { return None };
+fn registering(context: &RunContext<'_>) -> Option<RegistrationTarget> {
+    let Some(NestedDialogue::Register(what)) = context.progress.within.detour else { return None };
     Some(match what.credential() {
-        Some(kind) => Registration::Credential(kind),
-        None if what == Registrable::Questions => {
-            Registration::Activity(Activity::EditProfile(EditProfile::default()))
+        Some(kind) => RegistrationTarget::Credential(kind),
+        None if what == RegistrableMethod::Questions => {
+            RegistrationTarget::Activity(Activity::EditProfile(EditProfile::default()))
         }
-        None => Registration::Activity(Activity::RegisterPrivateAddress(RegisterPrivateAddress::default())),
+        None => {
+            RegistrationTarget::Activity(Activity::RegisterPrivateAddress(RegisterPrivateAddress::default()))
+        }
     })
 }
 
 async fn enrol(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     kind: CredentialKind,
     permit: ChangePermit,
-    form: &Form,
-) -> Result<MethodOutcome, Failure> {
+    form: &FormData,
+) -> Result<MethodOutcome, AppError> {
     let dialogue = methods::enrolment(kind, &context.config().general.factors, permit)?;
     methods::submit(&*dialogue, &context.claim(&kind), form).await
 }
 
 /// Handles a form of a user who has not confirmed. They may still finish, since that changes nothing.
 async fn unconfirmed(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     settings: &RegisterMethods,
     ways: &[Factor],
-    form: &Form,
-) -> Result<StepResult, Failure> {
+    form: &FormData,
+) -> Result<StepResult, AppError> {
     if context.progress.within.detour.is_some() || overview::has_button(form) {
         return confirm::submit(context, ways, form).await;
     }
     let overview = MethodOverview::read(context, settings).await?;
     Ok(match finish(context, &overview, settings).await? {
-        StepResult { next: Next::Retry(_), .. } if ways.is_empty() => wrong(Key("confirm-no-way")),
+        StepResult { next: NextStep::Retry(_), .. } if ways.is_empty() => wrong(MessageKey("confirm-no-way")),
         other => other,
     })
 }
 
 /// Handles a button of the overview.
 async fn press(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     settings: &RegisterMethods,
     permit: ChangePermit,
-    form: &Form,
-) -> Result<StepResult, Failure> {
+    form: &FormData,
+) -> Result<StepResult, AppError> {
     let overview = MethodOverview::read(context, settings).await?;
-    let go = |detour| StepResult::stay(Within { detour, ..context.progress.within.afresh() });
+    let go = |detour| StepResult::stay(ActivityState { detour, ..context.progress.within.afresh() });
     Ok(match overview.pressed(form) {
         // The codes count before they are shown: a user may print them and leave the page in any way.
-        Pressed::Add(what @ Registrable::RecoveryCodes) => {
-            let turn = enrol(context, CredentialKind::RecoveryCodes, permit, &Form::default()).await?;
-            verdict(context, turn, Strength::Strong, go(Some(Detour::Register(what))))
+        OverviewAction::Add(what @ RegistrableMethod::RecoveryCodes) => {
+            let turn = enrol(context, CredentialKind::RecoveryCodes, permit, &FormData::default()).await?;
+            verdict(context, turn, MethodStrength::Strong, go(Some(NestedDialogue::Register(what))))
         }
-        Pressed::Add(what) => go(Some(Detour::Register(what))),
-        Pressed::Remove(listed) => {
+        OverviewAction::Add(what) => go(Some(NestedDialogue::Register(what))),
+        OverviewAction::Remove(listed) => {
             remove(context, &permit, listed).await?;
             go(None)
         }
-        Pressed::Gone => go(None),
-        Pressed::Continue => finish(context, &overview, settings).await?,
+        OverviewAction::AlreadyRemoved => go(None),
+        OverviewAction::Continue => finish(context, &overview, settings).await?,
     })
 }
 
 async fn finish(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     overview: &MethodOverview<'_>,
     settings: &RegisterMethods,
-) -> Result<StepResult, Failure> {
+) -> Result<StepResult, AppError> {
     Ok(if !overview.is_enough() {
-        wrong(Key("methods-least").with("count", settings.least))
+        wrong(MessageKey("methods-least").with("count", settings.least))
     } else if settings.goal != RegistrationGoal::Count && !can_pass_list(context).await? {
-        wrong(Key("methods-add-more"))
+        wrong(MessageKey("methods-add-more"))
     } else {
         StepResult::changed()
     })
 }
 
 async fn remove(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     permit: &ChangePermit,
     listed: &CredentialSummary,
-) -> Result<(), Failure> {
+) -> Result<(), AppError> {
     let policy = context.policy().ok();
     let language = context.progress.language.as_ref();
-    let owner = Owner { user: context.known_user()?, subject: context.subject(), policy, language };
+    let owner = CredentialOwner { user: context.known_user()?, subject: context.subject(), policy, language };
     credential_changes::remove_and_notify(&context.app.ports, permit, &owner, listed, &context.note())
         .await
         .map(drop)
 }
 
 fn wrong(message: impl Into<crate::locale::Message>) -> StepResult {
-    let mut problems = Problems::default();
+    let mut problems = FieldErrors::default();
     problems.add("", message);
     StepResult::retry(problems)
 }

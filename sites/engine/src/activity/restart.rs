@@ -1,10 +1,10 @@
 //! *Restart workflow if an error occurs*: a mark in the list of activities. No run stops at it, so it has no page.
 
-use super::{ActivityHandler, Sample, no_page};
-use crate::failure::Failure;
+use super::{ActivityHandler, PreviewContext, no_page};
+use crate::error::AppError;
 use crate::locale::Texts;
-use crate::run::{Context, StepResult};
-use crate::visitor::Form;
+use crate::run::{RunContext, StepResult};
+use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
@@ -28,15 +28,15 @@ impl ActivityHandler for RestartOnError {
         Some("Would return to the first step if a later activity fails.".to_owned())
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>, _: &Texts) -> Result<StepForm, Failure> {
+    async fn show(&self, _: &RunContext<'_>, _: Option<&FormData>, _: &Texts) -> Result<StepForm, AppError> {
         Err(no_page())
     }
 
-    fn example(&self, _: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, _: &PreviewContext<'_>) -> Option<StepForm> {
         None
     }
 
-    async fn submit(&self, _: &Context<'_>, _: &Form) -> Result<StepResult, Failure> {
+    async fn submit(&self, _: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
         Err(no_page())
     }
 }

@@ -8,12 +8,14 @@
 use super::label;
 use crate::app::App;
 use crate::app::script_runs::{ScriptLocation, ScriptOutcome, ScriptRun};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::run::{Context, Values};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::run::{RunContext, RunValues};
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::workflow::{Activity, Identifier, UserAttribute};
-use passquorum_domain::ports::{Answered, ExtensionError, Phase, Ran, ScriptFault, ScriptInput};
+use passquorum_domain::ports::{
+    ExtensionError, ExtensionOutcome, ScriptError, ScriptInput, ScriptOutput, ScriptPhase,
+};
 use passquorum_domain::types::error_code::ErrorCode;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -25,12 +27,12 @@ pub struct ScriptContext<'a> {
     pub app: &'a App,
     pub user: &'a UserRef,
     /// The values stored so far.
-    pub values: Values,
+    pub values: RunValues,
     pub place: ScriptLocation,
 }
 
 /// The place of the run's present activity, before its script has received any input.
-fn place(context: &Context<'_>) -> ScriptLocation {
+fn place(context: &RunContext<'_>) -> ScriptLocation {
     let progress = context.progress;
     let activity = match context.activity() {
         Some(Activity::Custom(own)) => own.name.clone(),
@@ -42,25 +44,25 @@ fn place(context: &Context<'_>) -> ScriptLocation {
         policy: progress.policy,
         workflow: progress.plan.map(|plan| plan.workflow),
         activity,
-        phase: Phase::PreLoad,
+        phase: ScriptPhase::PreLoad,
         is_private: false,
     }
 }
 
 /// A script with the input that it receives in every phase.
-pub struct Script<'a> {
+pub struct PreparedScript<'a> {
     scene: ScriptContext<'a>,
     text: &'a str,
     user: BTreeMap<String, String>,
 }
 
-impl<'a> Script<'a> {
+impl<'a> PreparedScript<'a> {
     /// Prepares the script for the user of this run. Fails for an unknown name.
     pub(super) async fn of(
-        context: &'a Context<'_>,
+        context: &'a RunContext<'_>,
         text: &'a str,
         reads: &BTreeSet<UserAttribute>,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, AppError> {
         let app = context.app;
         let user = context.known_user()?;
         let values = context.progress.values.clone();
@@ -72,7 +74,7 @@ impl<'a> Script<'a> {
         scene: ScriptContext<'a>,
         text: &'a str,
         reads: &BTreeSet<UserAttribute>,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, AppError> {
         let ScriptContext { app, user, .. } = scene;
         let mut found = if reads.is_empty() {
             BTreeMap::new()
@@ -84,7 +86,7 @@ impl<'a> Script<'a> {
         Ok(Self { scene, text, user })
     }
 
-    fn told(&self, phase: Phase, form: FormInput, values: &Values) -> ScriptInput {
+    fn told(&self, phase: ScriptPhase, form: FormInput, values: &RunValues) -> ScriptInput {
         let ports = &self.scene.app.ports;
         ScriptInput {
             phase,
@@ -99,12 +101,12 @@ impl<'a> Script<'a> {
     /// Runs one phase. Returns the script's answer and the run's new values.
     async fn answer(
         &self,
-        phase: Phase,
+        phase: ScriptPhase,
         form: &FormInput,
-        values: &Values,
-    ) -> Result<(Answered, Values), Failure> {
+        values: &RunValues,
+    ) -> Result<(ScriptOutput, RunValues), AppError> {
         if self.text.trim().is_empty() {
-            return Ok((Answered::default(), values.clone()));
+            return Ok((ScriptOutput::default(), values.clone()));
         }
         let app = self.scene.app;
         let told = self.told(phase, form.clone(), values);
@@ -113,8 +115,8 @@ impl<'a> Script<'a> {
     }
 
     /// The texts that the script adds to the page. Fails if the script refuses the user.
-    pub async fn before_page(&self) -> Result<Vec<String>, Failure> {
-        let (answered, _) = self.answer(Phase::PreLoad, &FormInput::new(), &self.scene.values).await?;
+    pub async fn before_page(&self) -> Result<Vec<String>, AppError> {
+        let (answered, _) = self.answer(ScriptPhase::PreLoad, &FormInput::new(), &self.scene.values).await?;
         match answered.refuse {
             Some(why) => Err(refusal(why)),
             None => Ok(answered.show),
@@ -122,11 +124,11 @@ impl<'a> Script<'a> {
     }
 
     /// Runs the script for a valid form. Returns the run's new values, or the reason why the script refuses.
-    pub async fn before_deed(&self, form: &FormInput) -> Result<Result<Values, String>, Failure> {
+    pub async fn before_deed(&self, form: &FormInput) -> Result<Result<RunValues, String>, AppError> {
         // The user may have been refused the page, or may have opened it long ago, and can still send its form.
         self.before_page().await?;
         let mut values = self.scene.values.clone();
-        for phase in [Phase::PostLoad, Phase::PreExecuting] {
+        for phase in [ScriptPhase::PostLoad, ScriptPhase::PreExecuting] {
             let (answered, kept) = self.answer(phase, form, &values).await?;
             if let Some(why) = answered.refuse {
                 return Ok(Err(why));
@@ -141,9 +143,9 @@ impl<'a> Script<'a> {
         &self,
         command: &Identifier,
         form: FormInput,
-        values: Values,
-    ) -> impl Future<Output = Result<(Option<String>, Values), ExtensionError>> + Send + use<> {
-        let mut told = self.told(Phase::Executing, form, &values);
+        values: RunValues,
+    ) -> impl Future<Output = Result<(Option<String>, RunValues), ExtensionError>> + Send + use<> {
+        let mut told = self.told(ScriptPhase::Executing, form, &values);
         told.person = Some(self.scene.user.guid.to_string());
         let place = self.scene.place.told(&told);
         let app = self.scene.app.clone();
@@ -161,18 +163,18 @@ impl<'a> Script<'a> {
 async fn follow(
     app: &App,
     place: ScriptLocation,
-    values: &Values,
-    asked: impl Future<Output = Ran>,
-) -> Result<(Answered, Values), ExtensionError> {
+    values: &RunValues,
+    asked: impl Future<Output = ExtensionOutcome>,
+) -> Result<(ScriptOutput, RunValues), ExtensionError> {
     let at = app.ports.now();
-    let Ran { answer, printed } = asked.await;
+    let ExtensionOutcome { answer, printed } = asked.await;
     let ended = answer.and_then(|mut answered| {
         let set = std::mem::take(&mut answered.set);
         let kept = if answered.refuse.is_some() { Some(values.clone()) } else { values.with(set) };
         kept.map(|kept| (answered, kept)).ok_or_else(|| too_much(place.phase))
     });
     let outcome = match &ended {
-        Ok((Answered { refuse: None, .. }, _)) => ScriptOutcome::WentOn,
+        Ok((ScriptOutput { refuse: None, .. }, _)) => ScriptOutcome::WentOn,
         Ok(_) => ScriptOutcome::Refused,
         Err(error) => ScriptOutcome::Failed(error.to_string()),
     };
@@ -181,24 +183,24 @@ async fn follow(
 }
 
 /// The error for values that do not fit into a run. A command has already had its effects by then.
-fn too_much(phase: Phase) -> ExtensionError {
+fn too_much(phase: ScriptPhase) -> ExtensionError {
     let message = "it stores more values than a run can hold".to_owned();
     match phase {
-        Phase::Executing => ExtensionError::Unknown(message),
-        Phase::PreLoad | Phase::PostLoad | Phase::PreExecuting => {
-            ScriptFault { line: 0, column: 0, message }.into()
+        ScriptPhase::Executing => ExtensionError::Unknown(message),
+        ScriptPhase::PreLoad | ScriptPhase::PostLoad | ScriptPhase::PreExecuting => {
+            ScriptError { line: 0, column: 0, message }.into()
         }
     }
 }
 
 /// A refusal that the user reads instead of the page.
-pub fn refusal(why: String) -> Failure {
-    Failure::new(ErrorCode::Forbidden).saying(why)
+pub fn refusal(why: String) -> AppError {
+    AppError::new(ErrorCode::Forbidden).saying(why)
 }
 
 /// A refusal that the user reads as an error of the form, on the same page.
-pub(super) fn refused(why: String) -> Problems {
-    let mut problems = Problems::default();
+pub(super) fn refused(why: String) -> FieldErrors {
+    let mut problems = FieldErrors::default();
     problems.add("", why);
     problems
 }

@@ -3,22 +3,22 @@
 //! Below feature level 7 a DMZ node words the pages itself, so it gets the data of a [`StepForm`] instead of the form. The check before
 //! a search travels this way at every level.
 
-use super::custom::{self, CustomField, OwnForm};
+use super::custom::{self, CustomField, LocalizedCustomForm};
 use super::edit_profile::{self, ProfileSlot};
 use super::{
-    Check, accept_agreement, answer_questions, captcha, change_password, check_passcode, check_password,
-    choose_method, confirm, enable_account, handler, hooks, mail_code, new_password, private_address,
-    reset_password, subscribe, unlock_account,
+    CaptchaCheck, accept_agreement, answer_questions, captcha, change_password, check_passcode,
+    check_password, choose_method, confirm, email_code, enable_account, handler, hooks, new_password,
+    private_address, reset_password, subscribe, unlock_account,
 };
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::locale::{Message, Texts};
 use crate::passwords::UserRules;
-use crate::run::Context;
-use crate::visitor::Form;
+use crate::run::RunContext;
+use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::policy::password_rules::{PasswordRule, for_first_release};
 use passquorum_domain::policy::workflow::{
-    Activity, AuthenticationMethod, MailCodeAuthentication, NotificationEvent, RegisterPrivateAddress,
+    Activity, AuthenticationMethod, EmailCodeAuthentication, NotificationEvent, RegisterPrivateAddress,
 };
 use passquorum_domain::types::feature_level::FeatureLevel;
 use serde::{Deserialize, Serialize};
@@ -98,10 +98,12 @@ pub enum StepView {
         fields: Vec<CustomField>,
     },
     /// The texts of a script around an activity, and the page of the activity.
-    Said(Vec<String>, Box<Self>),
+    #[serde(rename = "Said")]
+    WithScriptText(Vec<String>, Box<Self>),
     /// The labels of an administrator's form in the page's language, one list of options for each field, and the form itself. A list
     /// is empty if the labels equal the submitted values.
-    Called(Vec<Vec<String>>, Box<Self>),
+    #[serde(rename = "Called")]
+    WithLabels(Vec<Vec<String>>, Box<Self>),
     /// A private mail address, and then the code that was sent to it.
     PrivateAddress {
         /// The present address, masked.
@@ -118,19 +120,20 @@ pub enum StepView {
         minutes: u64,
     },
     /// A page that is in words already. Known from feature level 7 on.
-    Drawn(StepForm),
+    #[serde(rename = "Drawn")]
+    Form(StepForm),
 }
 
 impl StepView {
     /// An activity's page, in a form that every node of the realm can read.
     pub(crate) async fn for_step(
-        context: &Context<'_>,
+        context: &RunContext<'_>,
         activity: &Activity,
-        input: Option<&Form>,
+        input: Option<&FormData>,
         texts: &Texts,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, AppError> {
         if context.app.ports.is_at(FeatureLevel::SEVENTH) {
-            return super::show(context, activity, input, texts).await.map(Self::Drawn);
+            return super::show(context, activity, input, texts).await.map(Self::Form);
         }
         let paragraphs = hooks::before_page(context, activity.around()).await?;
         let view = if let Activity::AuthenticationMethods(methods) = activity
@@ -140,15 +143,15 @@ impl StepView {
         } else {
             Self::for_activity(context, activity, input, texts).await?
         };
-        Ok(if paragraphs.is_empty() { view } else { Self::Said(paragraphs, Box::new(view)) })
+        Ok(if paragraphs.is_empty() { view } else { Self::WithScriptText(paragraphs, Box::new(view)) })
     }
 
     async fn for_activity(
-        context: &Context<'_>,
+        context: &RunContext<'_>,
         activity: &Activity,
-        input: Option<&Form>,
+        input: Option<&FormData>,
         texts: &Texts,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, AppError> {
         Ok(match activity {
             Activity::AuthenticateWithPassword(_) => Self::Password,
             Activity::AuthenticateWithPasscode(_) => Self::Passcode,
@@ -159,25 +162,27 @@ impl StepView {
                 Self::Questions { texts: answer_questions::load_questions(context, settings).await? }
             }
             Activity::AuthenticateWithMailCode(settings) => Self::MailCode {
-                to: mail_code::describe_address(context, settings.to).await?,
+                to: email_code::describe_address(context, settings.to).await?,
                 sent: context.progress.within.code_sent,
                 digits: settings.digits,
-                minutes: mail_code::life_minutes(*settings),
+                minutes: email_code::life_minutes(*settings),
             },
             Activity::AcceptAgreement(settings) => {
                 let text = accept_agreement::filled(context, settings).await?;
                 Self::Agreement { paragraphs: accept_agreement::split_paragraphs(&text) }
             }
-            Activity::Captcha(settings) => Self::for_captcha(&Check::of_step(context, *settings), input)?,
+            Activity::Captcha(settings) => {
+                Self::for_captcha(&CaptchaCheck::of_step(context, *settings), input)?
+            }
             Activity::SubscribeToNotifications(settings) => Self::Notifications {
                 offered: subscribe::load_choices(context, settings).await?,
                 always: subscribe::mandatory_events(settings),
             },
             Activity::Custom(settings) => {
-                let OwnForm { title, paragraphs, fields, called } =
+                let LocalizedCustomForm { title, paragraphs, fields, called } =
                     custom::load_form(context, settings, input).await?;
                 let view = Self::Custom { title, paragraphs, fields };
-                if called.iter().all(Vec::is_empty) { view } else { Self::Called(called, Box::new(view)) }
+                if called.iter().all(Vec::is_empty) { view } else { Self::WithLabels(called, Box::new(view)) }
             }
             Activity::EditProfile(_) => Self::for_profile(context, input).await?,
             Activity::RegisterPrivateAddress(settings) => {
@@ -189,11 +194,11 @@ impl StepView {
             Activity::ResetPassword(_) if context.progress.offline.is_none() => {
                 Self::for_new_password(context, false, &reset_password::page_rules(context).await?).await?
             }
-            _ => Self::Drawn(handler(activity).show(context, input, texts).await?),
+            _ => Self::Form(handler(activity).show(context, input, texts).await?),
         })
     }
 
-    pub(crate) fn for_captcha(check: &Check<'_>, input: Option<&Form>) -> Result<Self, Failure> {
+    pub(crate) fn for_captcha(check: &CaptchaCheck<'_>, input: Option<&FormData>) -> Result<Self, AppError> {
         let challenge = check.page_challenge(input)?;
         Ok(Self::Captcha {
             challenge: challenge.text,
@@ -203,9 +208,9 @@ impl StepView {
         })
     }
 
-    async fn for_profile(context: &Context<'_>, input: Option<&Form>) -> Result<Self, Failure> {
+    async fn for_profile(context: &RunContext<'_>, input: Option<&FormData>) -> Result<Self, AppError> {
         if let Some(page) = confirm::page(context).await? {
-            return Ok(Self::Drawn(page));
+            return Ok(Self::Form(page));
         }
         let qa = &context.policy()?.qa;
         let slots = edit_profile::load_slots(context, qa, input).await?;
@@ -213,15 +218,15 @@ impl StepView {
     }
 
     async fn for_private_address(
-        context: &Context<'_>,
+        context: &RunContext<'_>,
         settings: &RegisterPrivateAddress,
-        input: Option<&Form>,
-    ) -> Result<Self, Failure> {
+        input: Option<&FormData>,
+    ) -> Result<Self, AppError> {
         if let Some(page) = private_address::confirmation_page(context, settings).await? {
-            return Ok(Self::Drawn(page));
+            return Ok(Self::Form(page));
         }
         let pending = context.progress.within.address.as_ref();
-        let code = MailCodeAuthentication::default();
+        let code = EmailCodeAuthentication::default();
         let present = if pending.is_some() { None } else { private_address::masked_address(context).await? };
         Ok(Self::PrivateAddress {
             present,
@@ -229,17 +234,17 @@ impl StepView {
             sent: pending.is_some(),
             optional: !settings.required,
             digits: code.digits,
-            minutes: mail_code::life_minutes(code),
+            minutes: email_code::life_minutes(code),
         })
     }
 
     async fn for_new_password(
-        context: &Context<'_>,
+        context: &RunContext<'_>,
         ask_current: bool,
         rules: &UserRules,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, AppError> {
         if let Some(page) = new_password::detailed_page(context, ask_current, rules).await? {
-            return Ok(Self::Drawn(page));
+            return Ok(Self::Form(page));
         }
         let basic = for_first_release(&context.policy()?.password_rules, rules.domain());
         let names = new_password::forbidden_names(context, &basic, rules);
@@ -258,7 +263,7 @@ pub fn form(view: StepView, texts: &Texts) -> StepForm {
         StepView::NewPassword { ask_current, rules, names } => {
             new_password::form(ask_current, &rules, &names, texts)
         }
-        StepView::Drawn(form) => form,
+        StepView::Form(form) => form,
         StepView::Unlock => unlock_account::form(texts),
         StepView::Enable => enable_account::form(texts),
         StepView::Passcode => check_passcode::form(texts),
@@ -269,19 +274,19 @@ pub fn form(view: StepView, texts: &Texts) -> StepForm {
         StepView::Methods { offered } => choose_method::form(&offered, texts),
         StepView::Chosen(view) => choose_method::with_way_back(form(*view, texts), texts),
         StepView::MailCode { to, sent, digits, minutes } => {
-            mail_code::form(&to, sent, digits, minutes, texts)
+            email_code::form(&to, sent, digits, minutes, texts)
         }
         StepView::Notifications { offered, always } => subscribe::form(&offered, &always, texts),
         StepView::Custom { title, paragraphs, fields } => {
-            custom::form(OwnForm { title, paragraphs, fields, called: Vec::new() }, texts)
+            custom::form(LocalizedCustomForm { title, paragraphs, fields, called: Vec::new() }, texts)
         }
-        StepView::Called(called, view) => match *view {
+        StepView::WithLabels(called, view) => match *view {
             StepView::Custom { title, paragraphs, fields } => {
-                custom::form(OwnForm { title, paragraphs, fields, called }, texts)
+                custom::form(LocalizedCustomForm { title, paragraphs, fields, called }, texts)
             }
             view => form(view, texts),
         },
-        StepView::Said(said, view) => hooks::saying(said, form(*view, texts)),
+        StepView::WithScriptText(said, view) => hooks::saying(said, form(*view, texts)),
         StepView::PrivateAddress { typed, sent: true, digits, minutes, .. } => {
             private_address::code_form(typed, digits, minutes, texts)
         }

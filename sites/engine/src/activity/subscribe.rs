@@ -1,13 +1,15 @@
 //! *Subscribe to notifications*: the user chooses which of the policy's notifications they get by mail. The choice is a
 //! small record in the realm's state, not in the directory: every mail needs it, also for users without a profile.
 
-use super::{ActivityHandler, Sample, hooks};
-use crate::configuration::settings::{Entry, Named, Setting, explained, named, setting};
-use crate::failure::Failure;
-use crate::locale::{Key, Texts, text};
-use crate::run::{Context, StepResult};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Button, Field, Group, InputKind, Legend, Paragraph, StepForm};
+use super::{ActivityHandler, PreviewContext, hooks};
+use crate::configuration::settings::{Setting, SettingInput, SettingOption, explained, named, setting};
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts, text};
+use crate::run::{RunContext, StepResult};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{
+    InputKind, Legend, Paragraph, StepButton, StepField, StepFieldGroup, StepForm,
+};
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::{NotificationEvent, SubscribeToNotifications};
@@ -16,15 +18,15 @@ use passquorum_domain::state::command::Action;
 use std::collections::BTreeSet;
 
 /// The hint of mails that warn the owner of an account.
-const WARNS: &str = "An attacker who has taken over an account would turn this off first.";
+const SECURITY_ALERT_HINT: &str = "An attacker who has taken over an account would turn this off first.";
 
-const OFFERED: &[Named] = &[
-    explained("password", "Users can turn off: New passwords", WARNS),
+const NOTIFICATION_OPTIONS: &[SettingOption] = &[
+    explained("password", "Users can turn off: New passwords", SECURITY_ALERT_HINT),
     named("account", "Users can turn off: Accounts unlocked or enabled"),
     explained(
         "questions",
         "Users can turn off: Security questions or private address chosen or changed",
-        WARNS,
+        SECURITY_ALERT_HINT,
     ),
     named("other", "Users can turn off: Other finished tasks"),
     named("failure", "Users can turn off: Failed tasks"),
@@ -51,11 +53,18 @@ impl ActivityHandler for SubscribeToNotifications {
     }
 
     fn settings(&self) -> &'static [Setting] {
-        const { &[setting("offered", "Emails that users can turn off", "", Entry::Several(OFFERED))] }
+        const {
+            &[setting(
+                "offered",
+                "Emails that users can turn off",
+                "",
+                SettingInput::MultiChoice(NOTIFICATION_OPTIONS),
+            )]
+        }
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-notifications"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-notifications"))
     }
 
     fn effect(&self, _: &UserRecord) -> Option<String> {
@@ -64,18 +73,18 @@ impl ActivityHandler for SubscribeToNotifications {
 
     async fn show(
         &self,
-        context: &Context<'_>,
-        _: Option<&Form>,
+        context: &RunContext<'_>,
+        _: Option<&FormData>,
         texts: &Texts,
-    ) -> Result<StepForm, Failure> {
+    ) -> Result<StepForm, AppError> {
         Ok(form(&load_choices(context, self).await?, &mandatory_events(self), texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         Some(form(&choices(self, |_| false), &mandatory_events(self), sample.texts))
     }
 
-    async fn submit(&self, context: &Context<'_>, form: &Form) -> Result<StepResult, Failure> {
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
         context.known_user()?;
         let subject = context.subject();
         let is_off = |event: &&NotificationEvent| form.text(&format!("tell-{}", event.name())).is_none();
@@ -92,9 +101,9 @@ impl ActivityHandler for SubscribeToNotifications {
 }
 
 pub(super) async fn load_choices(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     settings: &SubscribeToNotifications,
-) -> Result<Vec<(NotificationEvent, bool)>, Failure> {
+) -> Result<Vec<(NotificationEvent, bool)>, AppError> {
     context.known_user()?;
     let off = context.app.ports.current().await?.turned_off(context.subject());
     Ok(choices(settings, |event| off.contains(&event)))
@@ -119,16 +128,16 @@ pub(super) fn form(
     texts: &Texts,
 ) -> StepForm {
     let said = |event: NotificationEvent| texts.say(&text::notification(event).into());
-    let field = |(event, is_on): &(NotificationEvent, bool)| Field {
+    let field = |(event, is_on): &(NotificationEvent, bool)| StepField {
         is_required: false,
         value: if *is_on { "on".to_owned() } else { String::new() },
-        ..Field::new(format!("tell-{}", event.name()), said(*event), InputKind::Checkbox)
+        ..StepField::new(format!("tell-{}", event.name()), said(*event), InputKind::Checkbox)
     };
     let legend = Some(Legend::Heading(texts.text("notifications-when")));
     let mut form = StepForm::new("SubscribeToNotifications", texts.text("notifications-title"), texts)
         .saying(Paragraph::soft([texts.text("notifications-lead")]))
-        .ending_with([Button::new("", texts.text("save"))]);
-    form.groups.push(Group { legend, fields: offered.iter().map(field).collect() });
+        .ending_with([StepButton::new("", texts.text("save"))]);
+    form.groups.push(StepFieldGroup { legend, fields: offered.iter().map(field).collect() });
     if !always.is_empty() {
         let items = always.iter().copied().map(said).collect();
         form.notes.push(Paragraph { items, ..texts.text("notifications-always").into() });

@@ -1,12 +1,12 @@
 //! *Unlock account*: clears the domain's lock. The password stays. If the account was not locked, the page says so,
 //! since something else keeps the user out.
 
-use super::{ActivityHandler, Sample, hooks};
-use crate::failure::Failure;
-use crate::locale::{Key, Texts};
-use crate::run::{Context, Next, StepCompletion, StepResult, TicketEnd, under_ticket};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Button, StepForm};
+use super::{ActivityHandler, PreviewContext, hooks};
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts};
+use crate::run::{NextStep, RunContext, StepCompletion, StepResult, TicketedOutcome, under_ticket};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{StepButton, StepForm};
 use async_trait::async_trait;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::policy::workflow::UnlockAccount;
@@ -27,8 +27,8 @@ impl ActivityHandler for UnlockAccount {
         "Unlocks an account that the domain has locked."
     }
 
-    fn part(&self) -> Option<Key> {
-        Some(Key("part-unlock"))
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-unlock"))
     }
 
     fn effect(&self, record: &UserRecord) -> Option<String> {
@@ -36,30 +36,35 @@ impl ActivityHandler for UnlockAccount {
         Some(format!("Would unlock the account.{needless}"))
     }
 
-    async fn show(&self, _: &Context<'_>, _: Option<&Form>, texts: &Texts) -> Result<StepForm, Failure> {
+    async fn show(
+        &self,
+        _: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
         Ok(form(texts))
     }
 
-    fn example(&self, sample: &Sample<'_>) -> Option<StepForm> {
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
         Some(form(sample.texts))
     }
 
-    async fn submit(&self, context: &Context<'_>, _: &Form) -> Result<StepResult, Failure> {
+    async fn submit(&self, context: &RunContext<'_>, _: &FormData) -> Result<StepResult, AppError> {
         let user = context.known_user()?.clone();
         let directory = context.directory(&user).await?;
         // Unlock in any case: another domain controller may have a lock that has not replicated to this one.
         let was_locked = directory.read(&user).await?.status.locked;
         let tells = context.app.ports.consensus.local().level() >= FeatureLevel::SEVENTH;
         let work = async move { directory.unlock(&user).await };
-        let verdict = if was_locked || !tells { TicketEnd::verdict } else { needless };
+        let verdict = if was_locked || !tells { TicketedOutcome::verdict } else { needless };
         let ticketed = under_ticket(context, TicketKind::Unlock, work).await?;
         hooks::execute_ticketed(context, ticketed, verdict).await
     }
 }
 
-fn needless(end: TicketEnd) -> StepResult {
+fn needless(end: TicketedOutcome) -> StepResult {
     match end {
-        TicketEnd::Done(()) => StepResult::after_ticket(Next::Advance(StepCompletion::Unchanged)),
+        TicketedOutcome::Done(()) => StepResult::after_ticket(NextStep::Advance(StepCompletion::Unchanged)),
         other => other.verdict(),
     }
 }
@@ -67,5 +72,5 @@ fn needless(end: TicketEnd) -> StepResult {
 pub(super) fn form(texts: &Texts) -> StepForm {
     StepForm::new("UnlockAccount", texts.text("unlock-title"), texts)
         .saying(texts.text("unlock-lead").into())
-        .ending_with([Button::new("", texts.text("unlock-my-account"))])
+        .ending_with([StepButton::new("", texts.text("unlock-my-account"))])
 }

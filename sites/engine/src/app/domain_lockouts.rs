@@ -13,18 +13,18 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 /// How long a node keeps an answer, and how long it does not ask a domain again that gave none.
-const KEPT: Span = Span::minutes(5);
-const PAUSE: Span = Span::seconds(30);
+const CACHE_TTL: Span = Span::minutes(5);
+const RETRY_DELAY: Span = Span::seconds(30);
 /// The domain gets a password a little later than the realm counts it, and has its own clock.
-const MARGIN: Span = Span::minutes(1);
+const CLOCK_MARGIN: Span = Span::minutes(1);
 /// The longest lock, for a domain that never forgets wrong passwords.
-const LONGEST: Span = Span::days(30);
+const MAX_LOCK_DURATION: Span = Span::days(30);
 
 /// Each lockout with the time until which it is kept.
-type Readings = BTreeMap<ConnectionId, (Option<DomainLockout>, Timestamp)>;
+type CachedLockouts = BTreeMap<ConnectionId, (Option<DomainLockout>, Timestamp)>;
 
 #[derive(Clone, Default)]
-pub struct DomainLockouts(Arc<Mutex<Readings>>);
+pub struct DomainLockouts(Arc<Mutex<CachedLockouts>>);
 
 impl DomainLockouts {
     /// One less than the domains allow. None if no domain locks.
@@ -38,7 +38,7 @@ impl DomainLockouts {
             lockouts.extend(self.of(ports, connection.id).await);
         }
         let DomainLockout { threshold, window } = lockouts.into_iter().reduce(DomainLockout::stricter)?;
-        let span = Span(window.min(LONGEST).0 + MARGIN.0);
+        let span = Span(window.min(MAX_LOCK_DURATION).0 + CLOCK_MARGIN.0);
         Some(LockoutSettings {
             threshold: threshold.saturating_sub(1).max(1),
             duration: span,
@@ -53,12 +53,12 @@ impl DomainLockouts {
             return last;
         }
         let read = async { ports.directories.open(connection).await?.strictest_lockout().await };
-        let (lockout, kept) = read.await.map_or((last, PAUSE), |lockout| (lockout, KEPT));
+        let (lockout, kept) = read.await.map_or((last, RETRY_DELAY), |lockout| (lockout, CACHE_TTL));
         self.readings().insert(connection, (lockout, ports.now().plus(kept)));
         lockout
     }
 
-    fn readings(&self) -> MutexGuard<'_, Readings> {
+    fn readings(&self) -> MutexGuard<'_, CachedLockouts> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -6,7 +6,7 @@
 //! a policy administrator could ask users for their password and read it here. The same goes for commands, which run as the node's
 //! user and may print any file that this user can read.
 
-use passquorum_domain::ports::{Phase, Printed, ScriptInput};
+use passquorum_domain::ports::{ScriptInput, ScriptLog, ScriptPhase};
 use passquorum_domain::types::ids::{PolicyId, WorkflowId};
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::Serialize;
@@ -28,7 +28,7 @@ pub struct ScriptLocation {
     pub workflow: Option<WorkflowId>,
     /// The name of the activity in the designer.
     pub activity: String,
-    pub phase: Phase,
+    pub phase: ScriptPhase,
     /// Whether it is a command, or a script that received the user's input or stored values that may come from it.
     #[serde(skip)]
     pub is_private: bool,
@@ -37,7 +37,8 @@ pub struct ScriptLocation {
 impl ScriptLocation {
     /// The place of a run with this input.
     pub fn told(&self, told: &ScriptInput) -> Self {
-        let is_private = told.phase == Phase::Executing || !(told.form.is_empty() && told.values.is_empty());
+        let is_private =
+            told.phase == ScriptPhase::Executing || !(told.form.is_empty() && told.values.is_empty());
         Self { phase: told.phase, is_private, ..self.clone() }
     }
 }
@@ -61,7 +62,7 @@ pub struct ScriptRun {
     pub took: Span,
     #[serde(flatten)]
     pub outcome: ScriptOutcome,
-    pub printed: Printed,
+    pub printed: ScriptLog,
 }
 
 impl ScriptRun {

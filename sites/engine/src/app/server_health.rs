@@ -7,7 +7,7 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// How long a server that failed is tried last.
-const MEMORY: Duration = Duration::from_secs(300);
+const FAILURE_TTL: Duration = Duration::from_secs(300);
 
 #[derive(Clone, Default)]
 pub struct ServerHealth(Arc<Mutex<BTreeMap<String, Instant>>>);
@@ -16,12 +16,12 @@ impl ServerHealth {
     /// When a server failed, if that was lately. Sorting by it puts healthy servers first, and then the oldest failure.
     pub fn failed(&self, server: &HostPort) -> Option<Instant> {
         let failures = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        failures.get(server.as_str()).copied().filter(|failed| failed.elapsed() < MEMORY)
+        failures.get(server.as_str()).copied().filter(|failed| failed.elapsed() < FAILURE_TTL)
     }
 
     pub fn note(&self, server: &HostPort, has_answered: bool) {
         let mut failures = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        failures.retain(|address, failed| address != server.as_str() && failed.elapsed() < MEMORY);
+        failures.retain(|address, failed| address != server.as_str() && failed.elapsed() < FAILURE_TTL);
         if !has_answered {
             failures.insert(server.as_str().to_owned(), Instant::now());
         }

@@ -4,57 +4,57 @@
 //! limits are generous. A right API token is accepted, however many wrong ones its source sent. The node's own operator, at the local
 //! socket, has no limit.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::SiteSettings;
-use crate::visitor::origin::{Intermediary, Origin};
-use passquorum_domain::rate_limit::{Permit, Source, SourceSemaphore, Window};
+use crate::visitor::origin::{Intermediary, VisitorOrigin};
+use passquorum_domain::rate_limit::{NetworkSource, SourcePermit, SourceSemaphore, WindowLimiter};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
 use std::net::IpAddr;
 use std::sync::Arc;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
-/// How many wrong tokens a source may send within [`WRONG_TOKENS_WITHIN`]. After that further wrong tokens get
+/// How many wrong tokens a source may send within [`WRONG_TOKEN_WINDOW`]. After that further wrong tokens get
 /// [`ErrorCode::TooManyRequests`].
-const WRONG_TOKENS: u32 = 30;
-const WRONG_TOKENS_WITHIN: Span = Span::minutes(1);
+const MAX_WRONG_TOKENS: u32 = 30;
+const WRONG_TOKEN_WINDOW: Span = Span::minutes(1);
 
 /// The time within which the started tasks of a source are counted.
-const BEGUN_WITHIN: Span = Span::minutes(5);
+const TASK_START_WINDOW: Span = Span::minutes(5);
 
 /// How many counts of a policy's users a node runs at the same time. Each reads whole domains.
-const COUNTS: usize = 2;
+const MAX_CONCURRENT_COUNTS: usize = 2;
 
 #[derive(Clone)]
-pub struct SourceLimits(Arc<Sources>);
+pub struct SourceLimits(Arc<SourceLimitsInner>);
 
-struct Sources {
+struct SourceLimitsInner {
     settings: Arc<SiteSettings>,
     requests: Arc<SourceSemaphore>,
-    wrong_tokens: Window,
-    begun: Window<(Source, Option<Intermediary>)>,
+    wrong_tokens: WindowLimiter,
+    begun: WindowLimiter<(NetworkSource, Option<Intermediary>)>,
     counts: Arc<Semaphore>,
 }
 
 /// The source has reached its limit of concurrent requests.
-pub struct Full;
+pub struct SourceLimitError;
 
 /// A request in progress. Dropping it frees its place.
 pub struct RequestPermit {
-    source: Option<Source>,
-    _place: Option<Permit>,
+    source: Option<NetworkSource>,
+    _place: Option<SourcePermit>,
 }
 
 impl SourceLimits {
     #[must_use]
     pub fn new(settings: Arc<SiteSettings>) -> Self {
         let requests = SourceSemaphore::of_each_source(settings.requests_per_source);
-        Self(Arc::new(Sources {
+        Self(Arc::new(SourceLimitsInner {
             settings,
             requests,
-            wrong_tokens: Window::new(WRONG_TOKENS, WRONG_TOKENS_WITHIN),
-            begun: Window::new(u32::MAX, BEGUN_WITHIN),
-            counts: Arc::new(Semaphore::new(COUNTS)),
+            wrong_tokens: WindowLimiter::new(MAX_WRONG_TOKENS, WRONG_TOKEN_WINDOW),
+            begun: WindowLimiter::new(u32::MAX, TASK_START_WINDOW),
+            counts: Arc::new(Semaphore::new(MAX_CONCURRENT_COUNTS)),
         }))
     }
 
@@ -63,24 +63,26 @@ impl SourceLimits {
     }
 
     /// Admits a request until the returned value is dropped. The node's own operator has no address.
-    pub fn enter(&self, address: Option<IpAddr>) -> Result<RequestPermit, Full> {
+    pub fn enter(&self, address: Option<IpAddr>) -> Result<RequestPermit, SourceLimitError> {
         let Some(address) = address else { return Ok(RequestPermit { source: None, _place: None }) };
-        let source = Source::from(address);
-        let place = self.0.requests.take(source).ok_or(Full)?;
+        let source = NetworkSource::from(address);
+        let place = self.0.requests.take(source).ok_or(SourceLimitError)?;
         Ok(RequestPermit { source: Some(source), _place: Some(place) })
     }
 
     /// Reserves one of the places for counts of users. Fails if all are taken.
-    pub fn count_users(&self) -> Result<OwnedSemaphorePermit, Failure> {
-        let busy =
-            || Failure::new(ErrorCode::Busy).because(format!("{COUNTS} counts run on this node already"));
+    pub fn count_users(&self) -> Result<OwnedSemaphorePermit, AppError> {
+        let busy = || {
+            AppError::new(ErrorCode::Busy)
+                .because(format!("{MAX_CONCURRENT_COUNTS} counts run on this node already"))
+        };
         Arc::clone(&self.0.counts).try_acquire_owned().map_err(|_| busy())
     }
 
     /// Counts a started task, whatever name was typed: otherwise the limit would reveal which names belong to users. An origin may
     /// start `most` tasks within five minutes. After that this fails with the time to wait.
-    pub fn begin(&self, origin: Origin, most: u32, now: Timestamp) -> Result<(), Span> {
-        let source = (Source::from(origin.address), origin.by_way_of);
+    pub fn begin(&self, origin: VisitorOrigin, most: u32, now: Timestamp) -> Result<(), Span> {
+        let source = (NetworkSource::from(origin.address), origin.by_way_of);
         match self.0.begun.refuses_over(most, source, now) {
             Some(wait) => Err(wait),
             None => {

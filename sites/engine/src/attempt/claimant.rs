@@ -1,17 +1,17 @@
 //! Who makes an attempt, where, and in which browser.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use crate::visitor::session::BrowserId;
 use passquorum_domain::authentication::method_attempt::{
-    AttemptPlace, GuessRules, GuessableMethod, MethodAttempt,
+    AttemptOrigin, GuessRules, GuessableMethod, MethodAttempt,
 };
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{VaultError, fresh_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::ids::{AttemptId, KeyedHash, PolicyId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use uuid::Uuid;
 
 #[derive(Debug, Clone, Copy)]
@@ -22,7 +22,7 @@ pub struct Claimant {
     pub counter: KeyedHash,
     /// The policy whose lockout applies.
     pub policy: Option<PolicyId>,
-    pub place: AttemptPlace,
+    pub place: AttemptOrigin,
     /// The random id of the run or sign-in.
     pub dialogue: Uuid,
     /// None if the visitor talks to a program or an operator.
@@ -33,7 +33,7 @@ impl Claimant {
     /// A user for whom staff make the attempts. They count as a visitor's, so an operator adds no guesses.
     pub fn caller(ports: &Ports, subject: KeyedHash, policy: Option<PolicyId>) -> Self {
         let dialogue = fresh_uuid(&*ports.entropy);
-        Self { subject, counter: subject, policy, place: AttemptPlace::SelfService, dialogue, browser: None }
+        Self { subject, counter: subject, policy, place: AttemptOrigin::SelfService, dialogue, browser: None }
     }
 
     pub fn rules(&self, config: &RealmConfig) -> GuessRules {
@@ -80,7 +80,7 @@ impl Claimant {
                 .await
                 .map(drop)
         };
-        if let Err::<_, Failure>(failure) = remembered.await {
+        if let Err::<_, AppError>(failure) = remembered.await {
             tracing::warn!(%failure, "could not remember a user's browser");
         }
     }
@@ -91,6 +91,6 @@ impl Claimant {
 
     fn key(&self, ports: &Ports, of: &str, id: &[u8]) -> Result<KeyedHash, VaultError> {
         let data = [b"passquorum attempts of a ", of.as_bytes(), &self.subject.0, id].concat();
-        ports.vault.keyed_hash(Purpose::Subject, &data)
+        ports.vault.keyed_hash(KeyPurpose::Subject, &data)
     }
 }

@@ -1,15 +1,15 @@
 //! Counts attempts against the network address that they come from.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
-use crate::visitor::origin::Origin;
+use crate::visitor::origin::VisitorOrigin;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::ports::{VaultError, fresh_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{AttemptId, KeyedHash};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::net::IpAddr;
@@ -17,7 +17,7 @@ use uuid::Uuid;
 
 /// The key of an origin's counter. Addresses that a perimeter node or a program reports have counters of their own. So an attacker who took
 /// one over cannot lock out visitors who come another way.
-pub fn source_hash(ports: &Ports, origin: Origin) -> Result<KeyedHash, VaultError> {
+pub fn source_hash(ports: &Ports, origin: VisitorOrigin) -> Result<KeyedHash, VaultError> {
     let mut bytes = match origin.address {
         IpAddr::V4(address) => address.octets().to_vec(),
         // A household or host usually has a whole /64 network.
@@ -26,7 +26,7 @@ pub fn source_hash(ports: &Ports, origin: Origin) -> Result<KeyedHash, VaultErro
     if let Some(way) = origin.by_way_of {
         bytes.extend_from_slice(format!(" by way of {way}").as_bytes());
     }
-    ports.vault.keyed_hash(Purpose::Source, &bytes)
+    ports.vault.keyed_hash(KeyPurpose::Source, &bytes)
 }
 
 /// What a visitor has counted against their address on the way to one proof.
@@ -57,12 +57,16 @@ impl SourceAttempts {
 }
 
 /// Counts one attempt against the source address.
-pub async fn count_source(ports: &Ports, origin: Origin) -> Result<SourceAttempts, Failure> {
+pub async fn count_source(ports: &Ports, origin: VisitorOrigin) -> Result<SourceAttempts, AppError> {
     count_step(ports, origin, fresh_uuid(&*ports.entropy)).await
 }
 
 /// Counts a step that comes before the attempt of a run or sign-in, such as a message with a code. A success takes one such step back.
-pub async fn count_step(ports: &Ports, origin: Origin, dialogue: Uuid) -> Result<SourceAttempts, Failure> {
+pub async fn count_step(
+    ports: &Ports,
+    origin: VisitorOrigin,
+    dialogue: Uuid,
+) -> Result<SourceAttempts, AppError> {
     let source = source_hash(ports, origin)?;
     let attempt = AttemptId(dialogue);
     let target = AttemptTarget::Source(source);
@@ -70,12 +74,12 @@ pub async fn count_step(ports: &Ports, origin: Origin, dialogue: Uuid) -> Result
         return Err(too_many_until(until));
     }
     match ports.commit(Actor::Anonymous, Action::CountAttempt { attempt, target, policy: None }).await {
-        Err(Failure { code: ErrorCode::Locked, until: Some(until), .. }) => Err(too_many_until(until)),
+        Err(AppError { code: ErrorCode::Locked, until: Some(until), .. }) => Err(too_many_until(until)),
         other => other.map(|_| SourceAttempts { source, attempts: vec![attempt] }),
     }
 }
 
 /// The failure for a source that has reached its limit.
-pub fn too_many_until(until: Timestamp) -> Failure {
-    Failure { until: Some(until), ..Failure::new(ErrorCode::TooManyRequests) }
+pub fn too_many_until(until: Timestamp) -> AppError {
+    AppError { until: Some(until), ..AppError::new(ErrorCode::TooManyRequests) }
 }

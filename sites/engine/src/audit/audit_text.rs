@@ -1,19 +1,19 @@
 //! Audit records in words, for administrators and operators.
 
-use passquorum_domain::mail::MailResult;
+use passquorum_domain::email::EmailResult;
 use passquorum_domain::ports::Vault;
-use passquorum_domain::ports::history::Entry;
+use passquorum_domain::ports::history::HistoryEntry;
 use passquorum_domain::state::audit::{Actor, AuditEvent, FlatRecord, ProfileTask, Site};
 use passquorum_domain::state::daily_task::DailyTask;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 
 /// A record as the history and other systems get it. A detail that does not open is left out.
-pub fn entry(vault: &dyn Vault, flat: &FlatRecord<'_>) -> Entry {
+pub fn entry(vault: &dyn Vault, flat: &FlatRecord<'_>) -> HistoryEntry {
     let FlatRecord { record, opening, event, outcome } = *flat;
     let detail = record.detail.as_ref().or_else(|| opening?.detail.as_ref());
-    let note = detail.and_then(|sealed| vault.open(Purpose::AuditDetail, &[], sealed).ok());
-    Entry {
+    let note = detail.and_then(|sealed| vault.open(KeyPurpose::AuditDetail, &[], sealed).ok());
+    HistoryEntry {
         seq: record.seq,
         at: record.at,
         event: event.to_owned(),
@@ -141,11 +141,11 @@ pub fn event(event: &AuditEvent) -> String {
             format!("RADIUS server {address} rejects unknown users again")
         }
         AuditEvent::MailQueued(_) => "Mail queued".to_owned(),
-        AuditEvent::MailClosed(_, MailResult::Sent) => "Mail sent".to_owned(),
-        AuditEvent::MailClosed(_, MailResult::Refused { code }) => {
+        AuditEvent::MailClosed(_, EmailResult::Sent) => "Mail sent".to_owned(),
+        AuditEvent::MailClosed(_, EmailResult::Refused { code }) => {
             format!("Mail refused by the mail server with {code}")
         }
-        AuditEvent::MailClosed(_, MailResult::Expired) => "Mail not sent in time".to_owned(),
+        AuditEvent::MailClosed(_, EmailResult::Expired) => "Mail not sent in time".to_owned(),
         AuditEvent::CallerVerified { until } => {
             format!("Caller verified, until {}", crate::locale::text::utc(*until))
         }

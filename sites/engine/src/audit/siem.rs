@@ -8,7 +8,7 @@ pub mod syslog;
 use super::audit_text;
 use data_encoding::HEXLOWER;
 use passquorum_domain::ports::Vault;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord, EventOutcome};
 use passquorum_domain::types::ids::{KeyedHash, NodeId};
 use passquorum_domain::types::time::Timestamp;
@@ -17,13 +17,13 @@ use passquorum_domain::webhook::RecordDetail;
 use serde::{Serialize, Serializer};
 use std::collections::{BTreeMap, BTreeSet};
 
-const PRODUCT: &str = "passquorum";
-const VERSION: &str = env!("CARGO_PKG_VERSION");
+const PRODUCT_NAME: &str = "passquorum";
+const PRODUCT_VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The most bytes of a record in any format. With its syslog header it stays below the 8,096 that rsyslog takes by default.
-pub const LONGEST: usize = 7_500;
+pub const MAX_RECORD_BYTES: usize = 7_500;
 /// The most bytes of one text in a record: what a custom string of CEF holds.
-const LONGEST_TEXT: usize = 4_000;
+const MAX_TEXT_BYTES: usize = 4_000;
 
 /// A record without nesting or sealed values.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -87,7 +87,7 @@ impl From<ActorKind> for &'static str {
 
 /// The personal data that records may hold. By default they hold none.
 #[derive(Default)]
-pub struct Disclosure {
+pub struct DisclosedData {
     pub details: BTreeSet<RecordDetail>,
     /// The logon names that were found for [`users_to_name`].
     pub names: BTreeMap<KeyedHash, String>,
@@ -112,7 +112,12 @@ fn named(record: &AuditRecord, detail: RecordDetail) -> Option<KeyedHash> {
 
 impl SiemRecord {
     /// The flat form of a record of the state's window.
-    pub fn of(state: &State, vault: &dyn Vault, record: &AuditRecord, disclosure: &Disclosure) -> Self {
+    pub fn of(
+        state: &RealmState,
+        vault: &dyn Vault,
+        record: &AuditRecord,
+        disclosure: &DisclosedData,
+    ) -> Self {
         let flat = state.flat(record);
         let entry = audit_text::entry(vault, &flat);
         let allows = |detail| disclosure.details.contains(&detail);
@@ -158,7 +163,7 @@ impl SiemRecord {
         }
     }
 
-    /// The record as one line of JSON, of at most [`LONGEST`] bytes.
+    /// The record as one line of JSON, of at most [`MAX_RECORD_BYTES`] bytes.
     pub fn line(&self) -> String {
         self.bounded(json)
     }
@@ -166,7 +171,7 @@ impl SiemRecord {
     /// Writes the record, and cuts its texts until it fits. Cutting the written line would break its syntax.
     fn bounded(&self, write: impl Fn(&Self) -> String) -> String {
         let mut record = self.clone();
-        let mut most = LONGEST_TEXT;
+        let mut most = MAX_TEXT_BYTES;
         loop {
             let Self { text, person, operator, note, truncated, .. } = &mut record;
             for text in [Some(text), person.as_mut(), operator.as_mut(), note.as_mut()].into_iter().flatten()
@@ -177,7 +182,7 @@ impl SiemRecord {
                 );
             }
             let line = write(&record);
-            if line.len() <= LONGEST || most == 0 {
+            if line.len() <= MAX_RECORD_BYTES || most == 0 {
                 return line;
             }
             most /= 2;
@@ -208,7 +213,7 @@ fn actor(actor: &Actor) -> (ActorKind, Option<String>) {
 }
 
 /// The node that a record is about, or that did the work. Most records do not say.
-fn node(state: &State, record: &AuditRecord) -> Option<NodeId> {
+fn node(state: &RealmState, record: &AuditRecord) -> Option<NodeId> {
     match (&record.event, &record.actor) {
         (AuditEvent::TicketOpened(id, _) | AuditEvent::TicketClosed(id, _), _) => {
             state.ticket(*id).map(|ticket| ticket.node)

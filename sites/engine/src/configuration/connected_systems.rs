@@ -1,7 +1,7 @@
 //! What administrators do with connected systems: add, change, remove and check them.
 
 use crate::app::App;
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::users::{self, UserMatch};
 use passquorum_domain::config::connected_systems::{ConnectedSystem, SystemTarget};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
@@ -69,7 +69,7 @@ pub async fn check_for(
     config: &RealmConfig,
     system: &ConnectedSystem,
     user: Option<&LoginName>,
-) -> Result<Result<String, String>, Failure> {
+) -> Result<Result<String, String>, AppError> {
     let Some(name) = user else {
         return Ok(crate::connected_systems::check(app, config, system, None).await);
     };
@@ -77,8 +77,8 @@ pub async fn check_for(
         UserMatch::One(matches) => {
             crate::connected_systems::check(app, config, system, Some(&*matches.first.record)).await
         }
-        UserMatch::Nobody => Err("No user in any domain has this name.".to_owned()),
-        UserMatch::Several => {
+        UserMatch::NotFound => Err("No user in any domain has this name.".to_owned()),
+        UserMatch::Ambiguous => {
             Err("More than one user has this name. Use DOMAIN\\name or the user principal name.".to_owned())
         }
     })

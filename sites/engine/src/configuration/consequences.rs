@@ -1,7 +1,7 @@
 //! What a change of the configuration means for users, for its review: who can no longer reset, which passwords get shorter, and which
 //! translations no longer fit.
 
-use super::ways_in::review::moves_users;
+use super::attack_paths::review::moves_users;
 use crate::locale::Locales;
 use crate::ports::Ports;
 use crate::profiles::reset_ability::ResetProofs;
@@ -17,7 +17,7 @@ use std::time::Duration;
 /// How long a review waits for the directory to list the users.
 const COUNT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The fields that users read. Their translations are in the field with the plural name.
-const TRANSLATED: [&str; 5] = ["name", "description", "text", "label", "instruction"];
+const TRANSLATED_FIELDS: [&str; 5] = ["name", "description", "text", "label", "instruction"];
 
 /// The consequences, in whole sentences.
 pub async fn of(ports: &Ports, present: &RealmConfig, next: &RealmConfig) -> Vec<String> {
@@ -89,7 +89,9 @@ fn shorter_passwords(before: &ManagementPolicy, after: &ManagementPolicy) -> Opt
 fn outdated_translations(before: &Value, after: &Value, told: &mut Vec<String>) {
     match (before, after) {
         (Value::Object(before), Value::Object(after)) => {
-            told.extend(TRANSLATED.iter().filter_map(|field| outdated_translation(before, after, field)));
+            told.extend(
+                TRANSLATED_FIELDS.iter().filter_map(|field| outdated_translation(before, after, field)),
+            );
             for (name, value) in before {
                 after.get(name).into_iter().for_each(|other| outdated_translations(value, other, told));
             }

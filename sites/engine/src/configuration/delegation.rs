@@ -12,19 +12,20 @@ pub use servers::ServerDelegation;
 
 use passquorum_domain::directory::DistinguishedName;
 
-const RESET_PASSWORD: &str = "00299570-246d-11d0-a768-00aa006e0529";
-const USER: &str = "bf967aba-0de6-11d0-a285-00aa003049e2";
+const RESET_PASSWORD_RIGHT: &str = "00299570-246d-11d0-a768-00aa006e0529";
+const USER_CLASS_GUID: &str = "bf967aba-0de6-11d0-a285-00aa003049e2";
 /// The first shows how often each attribute was written, and so whether an earlier profile was put back. The others
 /// show a user's groups, and whether the account has expired or is locked. Hardened domains do not let every account
 /// read these three.
-const READ: [&str; 4] =
+const READ_ATTRIBUTES: [&str; 4] =
     ["replPropertyMetaData", "memberOf", "accountExpires", "msDS-User-Account-Control-Computed"];
-const CONNECTION_POINT: &str = "28630ec1-41d5-11d1-a9c1-0000f80367c1";
+const CONNECTION_POINT_CLASS_GUID: &str = "28630ec1-41d5-11d1-a9c1-0000f80367c1";
 
 /// DS-Replication-Synchronize.
-const SYNCHRONIZE: (&str, &str) = ("1131f6ab-9c07-11d1-f79f-00c04fc2dcd2", "Replication Synchronization");
+const SYNCHRONIZE_RIGHT: (&str, &str) =
+    ("1131f6ab-9c07-11d1-f79f-00c04fc2dcd2", "Replication Synchronization");
 /// Read-Only-Replication-Secret-Synchronization.
-const SYNCHRONIZE_SECRETS: (&str, &str) =
+const SYNCHRONIZE_SECRETS_RIGHT: (&str, &str) =
     ("1131f6ae-9c07-11d1-f79f-00c04fc2dcd2", "Read Only Replication Secret Synchronization");
 
 /// An account's name, with or without its domain. It has only characters that no shell, filter or list reads as more.
@@ -57,23 +58,23 @@ impl std::str::FromStr for AccountName {
 
 /// What the access account may push to other domain controllers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Push {
+pub enum PushRights {
     Changes,
     /// Also passwords, to read-only controllers.
     Passwords,
 }
 
-pub struct Delegation {
+pub struct DomainDelegation {
     pub account: AccountName,
     pub ous: Vec<DistinguishedName>,
     /// The attribute for profiles. The caller has checked that it is an LDAP name.
     pub attribute: String,
     /// Where service connection points are made.
     pub containers: Vec<DistinguishedName>,
-    pub push: Option<Push>,
+    pub push: Option<PushRights>,
 }
 
-impl Delegation {
+impl DomainDelegation {
     /// The shell script for Samba.
     pub fn samba_tool(&self) -> String {
         samba_tool(self, &self.attributes())
@@ -98,7 +99,7 @@ fn domain(dn: &DistinguishedName) -> Result<String, String> {
 }
 
 /// The domains of all OUs, without duplicates.
-fn domains(wanted: &Delegation) -> Result<Vec<String>, String> {
+fn domains(wanted: &DomainDelegation) -> Result<Vec<String>, String> {
     let mut found: Vec<String> = Vec::new();
     for ou in &wanted.ous {
         let domain = domain(ou)?;
@@ -111,7 +112,7 @@ fn domains(wanted: &Delegation) -> Result<Vec<String>, String> {
 
 /// The script asks the domain controller for the names that belong to the domain: its base and the schema of its
 /// forest.
-fn samba_tool(wanted: &Delegation, attributes: &[&str]) -> String {
+fn samba_tool(wanted: &DomainDelegation, attributes: &[&str]) -> String {
     let mut out = format!(
         "#!/bin/sh\n\
          # Delegates to {account} what passquorum needs, and no more. Run it as an administrator of the domain:\n\
@@ -141,13 +142,13 @@ fn samba_tool(wanted: &Delegation, attributes: &[&str]) -> String {
          echo \"delegated on $at\"\n\
          }}\n\
          sid=$(find '(sAMAccountName={account})' objectSid \"$@\" -b \"$base\")\n\
-         users=\"(OA;CIIO;CR;{RESET_PASSWORD};{USER};$sid)\"\n",
+         users=\"(OA;CIIO;CR;{RESET_PASSWORD_RIGHT};{USER_CLASS_GUID};$sid)\"\n",
         account = wanted.account.name,
     );
-    let read = READ.map(|name| (name, "RP"));
+    let read = READ_ATTRIBUTES.map(|name| (name, "RP"));
     for (attribute, rights) in attributes.iter().map(|name| (*name, "RPWP")).chain(read) {
         out.push_str(&format!(
-            "id=$(id_of {attribute} \"$@\")\nusers=\"$users(OA;CIIO;{rights};$id;{USER};$sid)\"\n"
+            "id=$(id_of {attribute} \"$@\")\nusers=\"$users(OA;CIIO;{rights};$id;{USER_CLASS_GUID};$sid)\"\n"
         ));
     }
     for ou in &wanted.ous {
@@ -158,7 +159,7 @@ fn samba_tool(wanted: &Delegation, attributes: &[&str]) -> String {
     for container in &wanted.containers {
         let place = shell(&container.tidy());
         out.push_str(&format!(
-            "allow {place} \"(OA;;CCDC;{CONNECTION_POINT};;$sid)(OA;CIIO;RPWPSDLCLORC;;{CONNECTION_POINT};$sid)\" \"$@\"\n"
+            "allow {place} \"(OA;;CCDC;{CONNECTION_POINT_CLASS_GUID};;$sid)(OA;CIIO;RPWPSDLCLORC;;{CONNECTION_POINT_CLASS_GUID};$sid)\" \"$@\"\n"
         ));
     }
     for (right, _) in pushing(wanted) {
@@ -168,9 +169,11 @@ fn samba_tool(wanted: &Delegation, attributes: &[&str]) -> String {
 }
 
 /// The extended rights to push changes, by id and by name.
-fn pushing(wanted: &Delegation) -> impl Iterator<Item = (&'static str, &'static str)> {
-    let changes = wanted.push.is_some().then_some(SYNCHRONIZE);
-    changes.into_iter().chain((wanted.push == Some(Push::Passwords)).then_some(SYNCHRONIZE_SECRETS))
+fn pushing(wanted: &DomainDelegation) -> impl Iterator<Item = (&'static str, &'static str)> {
+    let changes = wanted.push.is_some().then_some(SYNCHRONIZE_RIGHT);
+    changes
+        .into_iter()
+        .chain((wanted.push == Some(PushRights::Passwords)).then_some(SYNCHRONIZE_SECRETS_RIGHT))
 }
 
 /// Quotes a text as one word for a POSIX shell.
@@ -178,7 +181,7 @@ pub fn shell(text: &str) -> String {
     format!("'{}'", text.replace('\'', "'\\''"))
 }
 
-fn dsacls(wanted: &Delegation, attributes: &[&str]) -> Result<String, String> {
+fn dsacls(wanted: &DomainDelegation, attributes: &[&str]) -> Result<String, String> {
     let Some(domain) = &wanted.account.domain else {
         return Err("dsacls needs the account with its domain, such as CORP\\svc-sspr".to_owned());
     };
@@ -194,7 +197,7 @@ fn dsacls(wanted: &Delegation, attributes: &[&str]) -> Result<String, String> {
     };
     let mut users = vec!["CA;Reset Password;user".to_owned()];
     users.extend(attributes.iter().map(|attribute| format!("RPWP;{attribute};user")));
-    users.extend(READ.map(|attribute| format!("RP;{attribute};user")));
+    users.extend(READ_ATTRIBUTES.map(|attribute| format!("RP;{attribute};user")));
     for ou in &wanted.ous {
         line(&ou.tidy(), "/I:S ", &users)?;
     }

@@ -1,7 +1,7 @@
 //! Looks up what a configuration names in a domain: its search base, groups, OUs, containers and attributes.
 
 use crate::ports::Ports;
-use passquorum_domain::config::factors::Parameter;
+use passquorum_domain::config::factors::ProviderParameter;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, NamedObject, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::password_policy::PasswordPolicy;
@@ -13,9 +13,9 @@ use std::time::Duration;
 use tokio::time::timeout;
 
 /// How long a check waits for the directory at most.
-const LOOKING: Duration = Duration::from_secs(5);
+const LOOKUP_TIMEOUT: Duration = Duration::from_secs(5);
 
-struct NamedEntry {
+struct ReferencedEntry {
     /// Such as `group`.
     sort: &'static str,
     name: DistinguishedName,
@@ -40,7 +40,7 @@ pub async fn missing(
     if entries.is_empty() && attributes.is_empty() {
         return Vec::new();
     }
-    let why = match timeout(LOOKING, look_up(ports, connection, entries, attributes)).await {
+    let why = match timeout(LOOKUP_TIMEOUT, look_up(ports, connection, entries, attributes)).await {
         Ok(Ok(warnings)) => return warnings,
         Ok(Err(error)) => error.to_string(),
         Err(_) => "the domain took too long to answer".to_owned(),
@@ -54,7 +54,7 @@ pub async fn missing(
 async fn look_up(
     ports: &Ports,
     connection: &DomainConnection,
-    entries: Vec<NamedEntry>,
+    entries: Vec<ReferencedEntry>,
     attributes: Vec<(String, String)>,
 ) -> Result<Vec<String>, DirectoryError> {
     let directory = ports.directories.open(connection.id).await?;
@@ -62,7 +62,7 @@ async fn look_up(
     let gone = directory.missing(&crate::users::once_each(entries.iter().map(|entry| &entry.name))).await?;
     let names: BTreeSet<_> = attributes.iter().map(|(name, _)| name.clone()).collect();
     let unknown = directory.unknown_attributes(&Vec::from_iter(names)).await?;
-    let of_entries = entries.into_iter().filter_map(|NamedEntry { sort, name, whose }| {
+    let of_entries = entries.into_iter().filter_map(|ReferencedEntry { sort, name, whose }| {
         if gone.contains(&name) {
             return Some(format!("{alias} has no {sort} {name}, which {whose} uses."));
         }
@@ -75,10 +75,10 @@ async fn look_up(
     Ok(of_entries.chain(of_attributes).collect())
 }
 
-fn entries_of(config: &RealmConfig, connection: &DomainConnection) -> Vec<NamedEntry> {
+fn entries_of(config: &RealmConfig, connection: &DomainConnection) -> Vec<ReferencedEntry> {
     let mut entries = Vec::new();
     let mut add = |sort, name: Option<DistinguishedName>, whose: &str| {
-        entries.extend(name.map(|name| NamedEntry { sort, name, whose: whose.to_owned() }));
+        entries.extend(name.map(|name| ReferencedEntry { sort, name, whose: whose.to_owned() }));
     };
     for NamedObject { name, whose, is_group, connection: id, .. } in config.named_objects() {
         add(if is_group { "group" } else { "OU" }, (id == connection.id).then(|| name.clone()), &whose);
@@ -119,7 +119,7 @@ fn attributes_of(config: &RealmConfig, connection: &DomainConnection) -> Vec<(St
         add(&issuer.attribute, format!("the identity provider {}", issuer.name));
     }
     for provider in &general.factors.providers {
-        let account = provider.uses(Parameter::Account).then_some(&provider.user_attribute);
+        let account = provider.uses(ProviderParameter::Account).then_some(&provider.user_attribute);
         for attribute in provider.phone_attributes.iter().chain(account) {
             add(attribute.name(), format!("the provider {}", provider.name));
         }

@@ -1,34 +1,34 @@
 //! The only way to change the configuration: an edit on top of the revision that its author saw. The whole edit is
 //! validated first, so that the author sees all problems at once. Then it is committed with a note for the audit.
 
-use super::{history, saving, scripts, sealed_passwords};
-use crate::failure::Failure;
+use super::{history, save_warnings, scripts, sealed_passwords};
+use crate::error::AppError;
 use crate::locale::realm_texts;
 use crate::passwords::breaches;
 use crate::ports::Ports;
 use crate::profiles::former_profiles;
-use passquorum_domain::config::{ConfigChange, DomainConnection, Problem, RealmConfig, undone};
-use passquorum_domain::state::State;
+use passquorum_domain::config::{ConfigChange, ConfigProblem, DomainConnection, RealmConfig, undone};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::outcome::Effect;
+use passquorum_domain::state::outcome::CommandEffect;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, Revision};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-const KEY_LEFT_OUT: &str = "The CA certificates contain a private key. Only the certificates are saved; keep the key where it is used.";
+const PRIVATE_KEY_WARNING: &str = "The CA certificates contain a private key. Only the certificates are saved; keep the key where it is used.";
 
 /// A requested change, not yet validated.
 #[derive(Clone)]
-pub struct Edit {
+pub struct ConfigEdit {
     /// The revision that the author saw.
     pub base: Revision,
     pub change: ConfigChange,
     /// The errors from parsing the input.
-    pub problems: Vec<Problem>,
-    pub passwords: Passwords,
+    pub problems: Vec<ConfigProblem>,
+    pub passwords: PasswordOrigin,
     /// Whether profiles that are still in a former attribute are given up.
     pub abandon: bool,
     pub source: EditSource,
@@ -47,31 +47,31 @@ pub enum EditSource {
 
 /// Where the sealed passwords in a change come from.
 #[derive(Clone)]
-pub enum Passwords {
+pub enum PasswordOrigin {
     /// This node sealed or kept them itself.
     SealedHere,
     /// The author sent them. The passwords of these connections were entered with this change.
-    Sent(BTreeSet<ConnectionId>),
+    Submitted(BTreeSet<ConnectionId>),
 }
 
-impl Edit {
-    pub fn new(base: Revision, change: ConfigChange, passwords: Passwords) -> Self {
+impl ConfigEdit {
+    pub fn new(base: Revision, change: ConfigChange, passwords: PasswordOrigin) -> Self {
         Self { base, change, problems: Vec::new(), passwords, abandon: false, source: EditSource::New }
     }
 }
 
 /// Moves an edit of an older revision onto the present one. Returns it unchanged if a later revision changed the same
-/// field, or if its revision is no longer kept. [`Draft::of`] then refuses it as stale.
-pub async fn merged(ports: &Ports, edit: Edit) -> Result<Edit, EditRefusal> {
+/// field, or if its revision is no longer kept. [`DraftEdit::of`] then refuses it as stale.
+pub async fn merged(ports: &Ports, edit: ConfigEdit) -> Result<ConfigEdit, EditError> {
     let state = ports.current().await?;
-    let present = state.config().ok_or(EditRefusal::NoRealm)?;
+    let present = state.config().ok_or(EditError::NoRealm)?;
     let Some(seen) = state.revision(edit.base).filter(|_| edit.base != present.revision) else {
         return Ok(edit);
     };
     let wanted = match seen.config.with(edit.change.clone()) {
         Ok(wanted) => wanted,
         Err(_) if present.with(edit.change.clone()).is_ok() => return Ok(edit),
-        Err(problems) => return Err(EditRefusal::Invalid([edit.problems, problems].concat())),
+        Err(problems) => return Err(EditError::Invalid([edit.problems, problems].concat())),
     };
     // A mix of two versions could send the password of one to the servers of the other.
     let is_changed_by_both = |connection: &DomainConnection| {
@@ -100,51 +100,51 @@ pub async fn merged(ports: &Ports, edit: Edit) -> Result<Edit, EditRefusal> {
         ConfigChange::RemoveConnection(_) | ConfigChange::RemovePolicy(_) => None,
     };
     Ok(match change {
-        Some(change) => Edit { base: present.revision, change, ..edit },
+        Some(change) => ConfigEdit { base: present.revision, change, ..edit },
         None => edit,
     })
 }
 
 /// Why nothing was changed.
-pub enum EditRefusal {
+pub enum EditError {
     /// The edit is based on an outdated revision. This is the present configuration.
     Stale(Arc<RealmConfig>),
     /// The change has these problems.
-    Invalid(Vec<Problem>),
+    Invalid(Vec<ConfigProblem>),
     /// The change needs a higher feature level: some node may not understand it yet.
-    Level {
+    LevelTooLow {
         needs: FeatureLevel,
         level: FeatureLevel,
     },
     NoRealm,
-    Failed(Failure),
+    Failed(AppError),
 }
 
-impl From<Failure> for EditRefusal {
-    fn from(failure: Failure) -> Self {
+impl From<AppError> for EditError {
+    fn from(failure: AppError) -> Self {
         Self::Failed(failure)
     }
 }
 
 /// A change together with the configuration that it applies to.
-pub struct Draft {
+pub struct DraftEdit {
     pub present: Arc<RealmConfig>,
     /// The resulting configuration, if it is valid.
     pub next: Option<RealmConfig>,
-    state: Arc<State>,
-    edit: Edit,
+    state: Arc<RealmState>,
+    edit: ConfigEdit,
     has_key: bool,
 }
 
-impl Draft {
+impl DraftEdit {
     /// Reads the configuration, linearizable.
-    pub async fn of(ports: &Ports, mut edit: Edit) -> Result<Self, EditRefusal> {
+    pub async fn of(ports: &Ports, mut edit: ConfigEdit) -> Result<Self, EditError> {
         let state = ports.current().await?;
-        let present = Arc::clone(state.config().ok_or(EditRefusal::NoRealm)?);
+        let present = Arc::clone(state.config().ok_or(EditError::NoRealm)?);
         if present.revision != edit.base {
-            return Err(EditRefusal::Stale(present));
+            return Err(EditError::Stale(present));
         }
-        if let Passwords::Sent(_) = edit.passwords {
+        if let PasswordOrigin::Submitted(_) = edit.passwords {
             edit.problems.extend(sealed_passwords::foreign(ports, &edit.change));
         }
         let mut has_key = false;
@@ -161,16 +161,16 @@ impl Draft {
     }
 
     /// Finds all problems of the change. Checks that need an outside lookup run only if the others pass.
-    pub async fn judge(self, ports: &Ports) -> Result<ValidatedEdit, EditRefusal> {
+    pub async fn judge(self, ports: &Ports) -> Result<ValidatedEdit, EditError> {
         let Self { present, next, state, edit, has_key } = self;
-        let Edit { base, change, mut problems, passwords, abandon, source } = edit;
+        let ConfigEdit { base, change, mut problems, passwords, abandon, source } = edit;
         problems.extend(entry_problems(&present, &change, source));
-        if let Passwords::Sent(entered) = passwords {
+        if let PasswordOrigin::Submitted(entered) = passwords {
             problems.extend(sealed_passwords::misdirected(&state, &change, &entered));
         }
         let needs = Action::change_config(base, change.clone()).needs();
         if problems.is_empty() && needs > state.level() {
-            return Err(EditRefusal::Level { needs, level: state.level() });
+            return Err(EditError::LevelTooLow { needs, level: state.level() });
         }
         if problems.is_empty() {
             problems = breaches::unchecked(ports, &present, &change);
@@ -181,13 +181,17 @@ impl Draft {
         }
         match next.filter(|_| problems.is_empty()) {
             Some(next) => Ok(ValidatedEdit { present, next, change, has_key }),
-            None => Err(EditRefusal::Invalid(problems)),
+            None => Err(EditError::Invalid(problems)),
         }
     }
 }
 
 /// What is refused when it is entered, although the realm could store it. It needs no node, so a plan finds the same.
-pub fn entry_problems(present: &RealmConfig, change: &ConfigChange, source: EditSource) -> Vec<Problem> {
+pub fn entry_problems(
+    present: &RealmConfig,
+    change: &ConfigChange,
+    source: EditSource,
+) -> Vec<ConfigProblem> {
     let mut problems = Vec::new();
     if source != EditSource::Revision {
         problems.extend(present.doubled_by(change));
@@ -212,27 +216,27 @@ pub struct ValidatedEdit {
 impl ValidatedEdit {
     /// Warnings about effects that the author may not intend, in whole sentences.
     pub async fn warnings(&self, ports: &Ports) -> Vec<String> {
-        let mut told = saving::warnings(ports, &self.present, &self.next).await;
+        let mut told = save_warnings::warnings(ports, &self.present, &self.next).await;
         told.extend(self.key_left_out());
         told
     }
 
     /// The warning that a private key was found among the certificates and left out.
     pub fn key_left_out(&self) -> Option<String> {
-        self.has_key.then(|| KEY_LEFT_OUT.to_owned())
+        self.has_key.then(|| PRIVATE_KEY_WARNING.to_owned())
     }
 
     /// Commits the change. The audit records the note and a summary of the change.
-    pub async fn commit(self, ports: &Ports, actor: Actor, note: &str) -> Result<Revision, EditRefusal> {
+    pub async fn commit(self, ports: &Ports, actor: Actor, note: &str) -> Result<Revision, EditError> {
         let effect = history::effect(&self.present, &self.change);
         let note = if note.is_empty() { effect } else { format!("{note}; {effect}") };
-        let detail = Some(ports.seal_detail(&note).map_err(Failure::from)?);
+        let detail = Some(ports.seal_detail(&note).map_err(AppError::from)?);
         let action = Action::change_config(self.present.revision, self.change);
         match ports.commit_with(actor, action, detail).await {
-            Ok(Effect::Config(revision)) => Ok(revision),
-            Ok(effect) => Err(Failure::internal(format!("an edit was answered with {effect:?}")).into()),
+            Ok(CommandEffect::Config(revision)) => Ok(revision),
+            Ok(effect) => Err(AppError::internal(format!("an edit was answered with {effect:?}")).into()),
             Err(failure) if failure.code == ErrorCode::StaleRevision => {
-                Err(EditRefusal::Stale(ports.current_config().await?))
+                Err(EditError::Stale(ports.current_config().await?))
             }
             Err(failure) => Err(failure.into()),
         }

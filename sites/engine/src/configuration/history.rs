@@ -5,16 +5,16 @@
 
 use crate::audit::audit_text;
 use crate::configuration::sealed_passwords;
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::config::{
-    CannotUndo, ConfigChange, ObjectDifference, Problem, RealmConfig, differences, summary, undone,
+    ConfigChange, ConfigProblem, ObjectDifference, RealmConfig, UndoError, differences, summary, undone,
 };
-use passquorum_domain::state::State;
-use passquorum_domain::state::config_history::KeptRevision;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::config_history::StoredRevision;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::Revision;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use serde::Serialize;
 use std::collections::BTreeSet;
@@ -34,7 +34,12 @@ pub struct RevisionSummary {
 }
 
 /// Up to `most` revisions that are newer than `after`, the latest first.
-pub fn entries(ports: &Ports, state: &State, after: Option<Revision>, most: usize) -> Vec<RevisionSummary> {
+pub fn entries(
+    ports: &Ports,
+    state: &RealmState,
+    after: Option<Revision>,
+    most: usize,
+) -> Vec<RevisionSummary> {
     state
         .revisions()
         .rev()
@@ -44,12 +49,12 @@ pub fn entries(ports: &Ports, state: &State, after: Option<Revision>, most: usiz
         .collect()
 }
 
-fn entry(ports: &Ports, state: &State, kept: &KeptRevision) -> RevisionSummary {
+fn entry(ports: &Ports, state: &RealmState, kept: &StoredRevision) -> RevisionSummary {
     let revision = kept.config.revision;
     let before = state.revision_before(revision);
     let origin = kept.origin.as_ref();
     let note = origin.and_then(|origin| origin.detail.as_ref()).map(|sealed| {
-        match ports.vault.open(Purpose::AuditDetail, &[], sealed) {
+        match ports.vault.open(KeyPurpose::AuditDetail, &[], sealed) {
             Ok(clear) => String::from_utf8_lossy(&clear).into_owned(),
             Err(_) => "(sealed)".to_owned(),
         }
@@ -65,10 +70,10 @@ fn entry(ports: &Ports, state: &State, kept: &KeptRevision) -> RevisionSummary {
 
 /// Why a revision cannot be restored.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum Irrecoverable {
+pub enum RestoreRevisionError {
     /// The revision is not stored.
     #[error("revision {wanted} is not stored; {kept}")]
-    NotKept {
+    NotStored {
         /// The requested revision.
         wanted: Revision,
         /// Which revisions are stored, in words.
@@ -82,84 +87,96 @@ pub enum Irrecoverable {
         /// The requested revision.
         wanted: Revision,
         /// The problems with those passwords.
-        problems: Vec<Problem>,
+        problems: Vec<ConfigProblem>,
     },
 }
 
-impl Irrecoverable {
+impl RestoreRevisionError {
     /// What is wrong with the passwords of a revision.
-    pub fn problems(&self) -> &[Problem] {
+    pub fn problems(&self) -> &[ConfigProblem] {
         match self {
-            Self::NotKept { .. } => &[],
+            Self::NotStored { .. } => &[],
             Self::Unreadable { problems, .. } => problems,
         }
     }
 }
 
-impl Irreversible {
+impl UndoRevisionError {
     /// What is wrong with the passwords that would come back.
-    pub fn problems(&self) -> &[Problem] {
+    pub fn problems(&self) -> &[ConfigProblem] {
         match self {
-            Self::Irrecoverable(error) => error.problems(),
-            Self::First | Self::Later { .. } => &[],
+            Self::Restore(error) => error.problems(),
+            Self::FirstRevision | Self::Conflict { .. } => &[],
         }
     }
 }
 
 /// Finds a stored revision. The error says which ones are stored.
-pub fn kept(state: &State, wanted: Revision) -> Result<&KeptRevision, Irrecoverable> {
-    let number = |kept: Option<&KeptRevision>| kept.map(|kept| kept.config.revision);
+pub fn kept(state: &RealmState, wanted: Revision) -> Result<&StoredRevision, RestoreRevisionError> {
+    let number = |kept: Option<&StoredRevision>| kept.map(|kept| kept.config.revision);
     state.revision(wanted).ok_or_else(|| {
         let kept = match (number(state.revisions().next()), number(state.revisions().next_back())) {
             (Some(first), Some(last)) => format!("the stored revisions are {first} to {last}"),
             _ => "no revision is stored yet".to_owned(),
         };
-        Irrecoverable::NotKept { wanted, kept }
+        RestoreRevisionError::NotStored { wanted, kept }
     })
 }
 
 /// The change that restores a revision. Fails if its passwords can no longer be decrypted.
-pub fn way_back(ports: &Ports, state: &State, wanted: Revision) -> Result<ConfigChange, Irrecoverable> {
+pub fn way_back(
+    ports: &Ports,
+    state: &RealmState,
+    wanted: Revision,
+) -> Result<ConfigChange, RestoreRevisionError> {
     let config: RealmConfig = (*kept(state, wanted)?.config).clone();
     let change = ConfigChange::Replace(Box::new(config));
     let problems = sealed_passwords::foreign(ports, &change);
-    if problems.is_empty() { Ok(change) } else { Err(Irrecoverable::Unreadable { wanted, problems }) }
+    if problems.is_empty() { Ok(change) } else { Err(RestoreRevisionError::Unreadable { wanted, problems }) }
 }
 
 /// Why a change cannot be undone.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum Irreversible {
+pub enum UndoRevisionError {
     /// The revisions to compare are not stored, or their passwords cannot be used.
     #[error(transparent)]
-    Irrecoverable(#[from] Irrecoverable),
+    Restore(#[from] RestoreRevisionError),
     /// The first revision has no predecessor to go back to.
     #[error("there is nothing before revision 0")]
-    First,
+    FirstRevision,
     /// A later revision changed the same part again.
     #[error("revision {wanted} cannot be undone: {why}")]
-    Later {
+    Conflict {
         /// The revision to undo.
         wanted: Revision,
         /// The conflict.
-        why: CannotUndo,
+        why: UndoError,
     },
 }
 
 /// The change that undoes one revision and keeps all later changes.
-pub fn way_around(ports: &Ports, state: &State, wanted: Revision) -> Result<ConfigChange, Irreversible> {
+pub fn way_around(
+    ports: &Ports,
+    state: &RealmState,
+    wanted: Revision,
+) -> Result<ConfigChange, UndoRevisionError> {
     let after = kept(state, wanted)?;
     let before = match state.revision_before(wanted) {
         Some(before) => before,
-        None => kept(state, Revision(wanted.0.checked_sub(1).ok_or(Irreversible::First)?))?,
+        None => kept(state, Revision(wanted.0.checked_sub(1).ok_or(UndoRevisionError::FirstRevision)?))?,
     };
     let present = state.config().unwrap_or(&after.config);
-    let config =
-        undone(&before.config, &after.config, present).map_err(|why| Irreversible::Later { wanted, why })?;
+    let config = undone(&before.config, &after.config, present)
+        .map_err(|why| UndoRevisionError::Conflict { wanted, why })?;
     let change = ConfigChange::Replace(Box::new(config));
     let mut problems = sealed_passwords::foreign(ports, &change);
     // The result may mix fields of two revisions. A password must not go to a server that it was not entered for.
     problems.extend(sealed_passwords::misdirected(state, &change, &BTreeSet::new()));
-    if problems.is_empty() { Ok(change) } else { Err(Irrecoverable::Unreadable { wanted, problems }.into()) }
+    if problems.is_empty() {
+        Ok(change)
+    } else {
+        Err(RestoreRevisionError::Unreadable { wanted, problems }.into())
+    }
 }
 
 /// Summarises a change for the audit. It names the changed places, but no values.
@@ -170,11 +187,11 @@ pub fn effect(present: &RealmConfig, change: &ConfigChange) -> String {
     }
 }
 
-impl From<Irrecoverable> for Failure {
-    fn from(error: Irrecoverable) -> Self {
+impl From<RestoreRevisionError> for AppError {
+    fn from(error: RestoreRevisionError) -> Self {
         let code = match error {
-            Irrecoverable::NotKept { .. } => ErrorCode::NotFound,
-            Irrecoverable::Unreadable { .. } => ErrorCode::InvalidConfig,
+            RestoreRevisionError::NotStored { .. } => ErrorCode::NotFound,
+            RestoreRevisionError::Unreadable { .. } => ErrorCode::InvalidConfig,
         };
         Self::new(code).saying(format!("{error}."))
     }

@@ -7,13 +7,13 @@
 use crate::ports::Ports;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::connection_point::FoundPoint;
+use passquorum_domain::ports::connection_point::ExistingPoint;
 use passquorum_domain::ports::{
-    ConnectionPoints, Container, ContainerError, DirectoryError, Fence, PointsError,
+    ConnectionPoints, ContainerError, DirectoryError, Fence, PointsError, StorageContainer,
 };
-use passquorum_domain::projections::mirror::{Projection, SectionSize, advice};
-use passquorum_domain::projections::points::{ListedPoint, Verdict};
-use passquorum_domain::state::State;
+use passquorum_domain::projections::mirror::{MirrorDocument, SectionSize, advice};
+use passquorum_domain::projections::points::{ListedPoint, PointStatus};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ConnectionId;
 use serde::Serialize;
@@ -33,7 +33,7 @@ pub enum LegacyError {
     )]
     NoSuchPoint,
     #[error("this realm maintains that service connection point and would create it again")]
-    Kept,
+    ManagedByRealm,
     #[error("the realm has no storage container; name one in the general settings")]
     NotMirrored,
 }
@@ -53,14 +53,14 @@ impl LegacyError {
                 ContainerError::Stale { .. } | ContainerError::Changed => ErrorCode::ConditionFailed,
             },
             Self::NoSuchPoint | Self::NotMirrored => ErrorCode::NotFound,
-            Self::Kept => ErrorCode::ConditionFailed,
+            Self::ManagedByRealm => ErrorCode::ConditionFailed,
         }
     }
 }
 
 /// A domain whose points were not read.
 #[derive(Debug, Serialize)]
-pub struct Unread {
+pub struct DomainReadFailure {
     /// The alias of its connection.
     pub domain: String,
     pub error: String,
@@ -68,37 +68,37 @@ pub struct Unread {
 
 /// The points of every domain.
 #[derive(Debug, Serialize)]
-pub struct Listing {
+pub struct PointListing {
     pub points: Vec<ListedPoint>,
-    pub unread: Vec<Unread>,
+    pub unread: Vec<DomainReadFailure>,
 }
 
 /// Points that were found in one domain.
-struct Domain {
+struct DomainPoints {
     points: Arc<dyn ConnectionPoints>,
-    found: Vec<FoundPoint>,
+    found: Vec<ExistingPoint>,
 }
 
 async fn inspect(
     ports: &Ports,
-    state: &State,
+    state: &RealmState,
     connection: &DomainConnection,
-) -> Result<Option<Domain>, LegacyError> {
+) -> Result<Option<DomainPoints>, LegacyError> {
     let Some(points) = ports.directories.points(connection.id).await? else { return Ok(None) };
     let mut found = points.list().await?;
     // The list may include the mirror's container, which has the same object class.
     let mirror = state.config().and_then(|config| config.general.mirror.as_ref());
     found.retain(|found| mirror.is_none_or(|mirror| !mirror.container.is_same(&found.dn)));
-    Ok(Some(Domain { points, found }))
+    Ok(Some(DomainPoints { points, found }))
 }
 
-fn connections(state: &State) -> &[DomainConnection] {
+fn connections(state: &RealmState) -> &[DomainConnection] {
     state.config().map_or(&[], |config| config.connections.as_slice())
 }
 
 /// Lists the points of every domain. If one domain does not answer, the others are still listed.
-pub async fn points(ports: &Ports, state: &State) -> Listing {
-    let mut listing = Listing { points: Vec::new(), unread: Vec::new() };
+pub async fn points(ports: &Ports, state: &RealmState) -> PointListing {
+    let mut listing = PointListing { points: Vec::new(), unread: Vec::new() };
     for connection in connections(state) {
         match inspect(ports, state, connection).await {
             Ok(Some(domain)) => listing.points.extend(
@@ -109,27 +109,33 @@ pub async fn points(ports: &Ports, state: &State) -> Listing {
             ),
             Ok(None) => {}
             Err(error) => {
-                listing.unread.push(Unread { domain: connection.alias.clone(), error: error.to_string() });
+                listing
+                    .unread
+                    .push(DomainReadFailure { domain: connection.alias.clone(), error: error.to_string() });
             }
         }
     }
     listing
 }
 
-fn is_mirrored_in(state: &State, connection: ConnectionId) -> bool {
+fn is_mirrored_in(state: &RealmState, connection: ConnectionId) -> bool {
     let mirror = state.config().and_then(|config| config.general.mirror.as_ref());
     mirror.is_some_and(|mirror| mirror.connection == connection)
 }
 
 /// A point that may be removed.
-pub struct Removal {
+pub struct PointRemoval {
     points: Arc<dyn ConnectionPoints>,
-    found: FoundPoint,
+    found: ExistingPoint,
 }
 
-impl Removal {
+impl PointRemoval {
     /// Finds the point with this DN. Fails if the realm maintains it.
-    pub async fn find(ports: &Ports, state: &State, dn: &DistinguishedName) -> Result<Self, LegacyError> {
+    pub async fn find(
+        ports: &Ports,
+        state: &RealmState,
+        dn: &DistinguishedName,
+    ) -> Result<Self, LegacyError> {
         let mut unread = None;
         for connection in connections(state) {
             let domain = match inspect(ports, state, connection).await {
@@ -139,12 +145,12 @@ impl Removal {
                     continue;
                 }
             };
-            let Some(Domain { points, found }) = domain else { continue };
+            let Some(DomainPoints { points, found }) = domain else { continue };
             let Some(found) = found.into_iter().find(|found| found.dn.is_same(dn)) else { continue };
             return match ListedPoint::of(&connection.alias, &found, state, ports.now()).verdict {
                 // The realm maintains its points only in a domain where it is still mirrored.
-                Verdict::Kept | Verdict::Stale if is_mirrored_in(state, connection.id) => {
-                    Err(LegacyError::Kept)
+                PointStatus::Kept | PointStatus::Stale if is_mirrored_in(state, connection.id) => {
+                    Err(LegacyError::ManagedByRealm)
                 }
                 _ => Ok(Self { points, found }),
             };
@@ -183,20 +189,20 @@ pub struct MirrorReport {
 }
 
 /// Reads the container and compares it with the realm's state.
-pub async fn mirror(ports: &Ports, state: &State) -> MirrorReport {
+pub async fn mirror(ports: &Ports, state: &RealmState) -> MirrorReport {
     let setting =
         state.config().and_then(|config| config.general.mirror.as_ref().map(|mirror| (config, mirror)));
     let domain = setting.map(|(config, mirror)| {
         config.connection(mirror.connection).map(|connection| connection.alias.clone()).unwrap_or_default()
     });
     let leader = ports.consensus.status().leader;
-    let projection = leader.and_then(|leader| Projection::of(state, leader));
+    let projection = leader.and_then(|leader| MirrorDocument::of(state, leader));
     let (held, error) = match read_container(ports).await {
         Ok(held) => (held, None),
         Err(LegacyError::NotMirrored) => (None, None),
         Err(error) => (None, Some(error.to_string())),
     };
-    let sections = projection.as_ref().map(Projection::sizes).unwrap_or_default();
+    let sections = projection.as_ref().map(MirrorDocument::sizes).unwrap_or_default();
     let wanted = projection.map(|projection| projection.to_document());
     MirrorReport {
         domain,
@@ -209,33 +215,37 @@ pub async fn mirror(ports: &Ports, state: &State) -> MirrorReport {
     }
 }
 
-async fn read_container(ports: &Ports) -> Result<Option<passquorum_domain::ports::Held>, LegacyError> {
+async fn read_container(
+    ports: &Ports,
+) -> Result<Option<passquorum_domain::ports::ContainerContent>, LegacyError> {
     Ok(container(ports).await?.read().await?)
 }
 
-async fn container(ports: &Ports) -> Result<Arc<dyn Container>, LegacyError> {
+async fn container(ports: &Ports) -> Result<Arc<dyn StorageContainer>, LegacyError> {
     ports.directories.mirrored().await?.ok_or(LegacyError::NotMirrored)
 }
 
 /// The objects to remove so that the leader creates them again within seconds: the container, and this realm's points
 /// with a fence from a future term, which no leader can replace.
-pub struct Rebuild {
-    container: Arc<dyn Container>,
-    points: Vec<Removal>,
+pub struct MirrorRebuild {
+    container: Arc<dyn StorageContainer>,
+    points: Vec<PointRemoval>,
 }
 
-impl Rebuild {
-    pub async fn find(ports: &Ports, state: &State) -> Result<Self, LegacyError> {
+impl MirrorRebuild {
+    pub async fn find(ports: &Ports, state: &RealmState) -> Result<Self, LegacyError> {
         let container = container(ports).await?;
         let term = ports.consensus.status().term;
         let mut removals = Vec::new();
         for connection in connections(state).iter().filter(|one| is_mirrored_in(state, one.id)) {
-            let Some(Domain { points, found }) = inspect(ports, state, connection).await? else { continue };
+            let Some(DomainPoints { points, found }) = inspect(ports, state, connection).await? else {
+                continue;
+            };
             let is_own =
-                |found: &FoundPoint| state.realm().is_some_and(|realm| found.is_of_a_node_of(realm.id));
-            let is_ahead = |found: &FoundPoint| found.fence.is_some_and(|fence| fence.term > term);
+                |found: &ExistingPoint| state.realm().is_some_and(|realm| found.is_of_a_node_of(realm.id));
+            let is_ahead = |found: &ExistingPoint| found.fence.is_some_and(|fence| fence.term > term);
             let stuck = found.into_iter().filter(|found| is_own(found) && is_ahead(found));
-            removals.extend(stuck.map(|found| Removal { points: Arc::clone(&points), found }));
+            removals.extend(stuck.map(|found| PointRemoval { points: Arc::clone(&points), found }));
         }
         Ok(Self { container, points: removals })
     }

@@ -3,7 +3,7 @@
 use crate::ports::Ports;
 use crate::users::{identity, missing_groups, standing};
 use futures::future::{join, join_all};
-use passquorum_domain::config::factors::Issuer;
+use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
@@ -54,7 +54,7 @@ fn check_config(ports: &Ports, config: &RealmConfig) -> Vec<Finding> {
     issuers.map(|issuer| describe_claims(ports, issuer)).chain(policies.map(describe_delegated)).collect()
 }
 
-fn describe_claims(ports: &Ports, issuer: &Issuer) -> Finding {
+fn describe_claims(ports: &Ports, issuer: &OidcIssuer) -> Finding {
     let cause = format!("The identity provider {} gives roles by a claim.", issuer.name);
     if !ports.is_at(FeatureLevel::NINTH) {
         return note(

@@ -2,14 +2,14 @@
 //! never parses them: nodes of two releases may parse a script differently, but must reach the same state.
 
 use crate::ports::Ports;
-use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig};
 use passquorum_domain::policy::helpdesk::HelpdeskWorkflow;
 use passquorum_domain::policy::workflow::{Activity, Identifier};
 use passquorum_domain::ports::ExtensionError;
 use std::collections::BTreeSet;
 
 /// The problems of new scripts that do not parse. An invalid change has none here, since other checks report it.
-pub async fn unreadable(ports: &Ports, present: &RealmConfig, change: &ConfigChange) -> Vec<Problem> {
+pub async fn unreadable(ports: &Ports, present: &RealmConfig, change: &ConfigChange) -> Vec<ConfigProblem> {
     let Ok(next) = present.with(change.clone()) else { return Vec::new() };
     let known: BTreeSet<_> = scripts(present).into_iter().map(|(_, script)| script).collect();
     let mut problems = Vec::new();
@@ -22,7 +22,7 @@ pub async fn unreadable(ports: &Ports, present: &RealmConfig, change: &ConfigCha
                 ExtensionError::Script(fault) => fault.to_string(),
                 other => format!("the service could not check the script; try again: {other}"),
             };
-            problems.push(Problem { field, message });
+            problems.push(ConfigProblem { field, message });
         }
     }
     problems

@@ -5,16 +5,16 @@
 
 use crate::ports::Ports;
 use passquorum_domain::config::{
-    ConfigChange, DirectoryEndpoint, DomainConnection, HistoryDatabase, LdapsSettings, Problem,
+    ConfigChange, ConfigProblem, DirectoryEndpoint, DomainConnection, HistoryDatabase, LdapsSettings,
 };
-use passquorum_domain::mail::MailServer;
-use passquorum_domain::state::State;
+use passquorum_domain::email::SmtpServer;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use std::collections::BTreeSet;
 
 /// Every sealed password in a change that this realm cannot open.
-pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
+pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<ConfigProblem> {
     let general = match change {
         ConfigChange::SetGeneral(general) => Some(general),
         ConfigChange::Replace(config) => Some(&config.general),
@@ -22,7 +22,7 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
     };
     let mails = general.and_then(|general| general.mail.as_ref());
     let servers = mails.into_iter().flat_map(|mail| mail.servers.iter().enumerate());
-    let accounts = servers.filter(|(_, server)| !opens_login(ports, server)).map(|(n, server)| Problem {
+    let accounts = servers.filter(|(_, server)| !opens_login(ports, server)).map(|(n, server)| ConfigProblem {
         field: format!("general.mail.servers[{n}].login.password"),
         message: format!(
             "the password for the mail server {} was not encrypted by this realm for this host and account, or its \
@@ -32,8 +32,8 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
     });
     let webhooks = general.into_iter().flat_map(|general| general.webhooks.iter().enumerate());
     let secrets = webhooks.flat_map(|(n, webhook)| {
-        let opens = |context: &[u8], sealed| ports.vault.open(Purpose::Webhook, context, sealed).is_ok();
-        webhook.sealed_values().filter(move |(_, context, sealed)| !opens(context, sealed)).map(move |(name, ..)| Problem {
+        let opens = |context: &[u8], sealed| ports.vault.open(KeyPurpose::Webhook, context, sealed).is_ok();
+        webhook.sealed_values().filter(move |(_, context, sealed)| !opens(context, sealed)).map(move |(name, ..)| ConfigProblem {
             field: format!("general.webhooks[{n}].{name}"),
             message: format!(
                 "the {name} of the webhook {} was not encrypted by this realm for it at this host, or its key is gone; enter it again on the Admin site or by PUT /api/v1/webhooks/{}",
@@ -43,7 +43,7 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
     });
     let of_services = general.into_iter().flat_map(|general| general.service_secrets());
     let of_services = of_services
-        .filter(|secret| ports.vault.open(Purpose::ServiceSecret, &secret.context, secret.sealed).is_err())
+        .filter(|secret| ports.vault.open(KeyPurpose::ServiceSecret, &secret.context, secret.sealed).is_err())
         .map(|secret| {
             let ways = if secret.field.starts_with("general.factors.") {
                 "`passquorum factors set-secret` or by PUT /api/v1/factors"
@@ -53,20 +53,20 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
             let message = format!(
                 "this realm did not encrypt this secret for this server, or its key is gone; enter it again on the Admin site, with {ways}"
             );
-            Problem { field: secret.field, message }
+            ConfigProblem { field: secret.field, message }
         });
     let databases = general.into_iter().flat_map(|general| &general.history.database);
     let databases = databases
-        .filter(|one| ports.vault.open(Purpose::ServiceSecret, &one.context(), &one.password).is_err())
-        .map(|_| Problem {
-            field: HistoryDatabase::PASSWORD.to_owned(),
+        .filter(|one| ports.vault.open(KeyPurpose::ServiceSecret, &one.context(), &one.password).is_err())
+        .map(|_| ConfigProblem {
+            field: HistoryDatabase::PASSWORD_FIELD.to_owned(),
             message: "this realm did not encrypt this password for this server and user, or its key is gone; enter it again with `passquorum history move` or by POST /api/v1/history/move"
                 .to_owned(),
         });
     connections(change)
         .into_iter()
         .filter(|(_, connection)| !opens(ports, connection))
-        .map(|(at, connection)| Problem {
+        .map(|(at, connection)| ConfigProblem {
             field: format!("{at}.endpoint.Ldaps.bind_password"),
             message: format!(
                 "the password for {} was not encrypted by this realm for this connection, or its key is gone; enter it again with `passquorum connection set` or PUT /api/v1/connections/{}",
@@ -82,12 +82,16 @@ pub fn foreign(ports: &Ports, change: &ConfigChange) -> Vec<Problem> {
 
 /// Finds access account passwords that the change would use with other servers, certificate authorities or accounts
 /// than the realm knows for them. Skips the connections in `entered`, whose passwords were entered with this change.
-pub fn misdirected(state: &State, change: &ConfigChange, entered: &BTreeSet<ConnectionId>) -> Vec<Problem> {
+pub fn misdirected(
+    state: &RealmState,
+    change: &ConfigChange,
+    entered: &BTreeSet<ConnectionId>,
+) -> Vec<ConfigProblem> {
     let connections = connections(change).into_iter();
     let entered_before = connections.filter(|(_, connection)| !entered.contains(&connection.id));
     let problems = entered_before.flat_map(|(at, connection)| {
         let beyond = ldaps_of(connection).map(|ldaps| beyond(state, connection.id, ldaps)).unwrap_or_default();
-        beyond.into_iter().map(move |field| Problem {
+        beyond.into_iter().map(move |field| ConfigProblem {
             field: format!("{at}.endpoint.Ldaps.{field}"),
             message: format!(
                 "the password for {} was not entered for this; enter it again, in the same step, on the Admin site, with \
@@ -100,7 +104,7 @@ pub fn misdirected(state: &State, change: &ConfigChange, entered: &BTreeSet<Conn
 }
 
 /// The fields that would send a sealed password where neither the present configuration nor a stored revision sends it.
-fn beyond(state: &State, id: ConnectionId, ldaps: &LdapsSettings) -> Vec<&'static str> {
+fn beyond(state: &RealmState, id: ConnectionId, ldaps: &LdapsSettings) -> Vec<&'static str> {
     let kept = state.revisions().rev().map(|kept| &kept.config);
     let known = state.config().into_iter().chain(kept).filter_map(|config| ldaps_of(config.connection(id)?));
     let known = known.filter(|known| known.bind_password == ldaps.bind_password);
@@ -127,16 +131,16 @@ fn connections(change: &ConfigChange) -> Vec<(String, &DomainConnection)> {
     }
 }
 
-fn opens_login(ports: &Ports, server: &MailServer) -> bool {
+fn opens_login(ports: &Ports, server: &SmtpServer) -> bool {
     server.login.as_ref().is_none_or(|login| {
-        let context = MailServer::context(&server.host, &login.user, login.oauth.as_ref());
-        ports.vault.open(Purpose::MailAccount, &context, &login.password).is_ok()
+        let context = SmtpServer::context(&server.host, &login.user, login.oauth.as_ref());
+        ports.vault.open(KeyPurpose::MailAccount, &context, &login.password).is_ok()
     })
 }
 
 fn opens(ports: &Ports, connection: &DomainConnection) -> bool {
     ldaps_of(connection).is_none_or(|ldaps| {
         let context = connection.id.0.as_bytes();
-        ports.vault.open(Purpose::ServiceAccount, context, &ldaps.bind_password).is_ok()
+        ports.vault.open(KeyPurpose::ServiceAccount, context, &ldaps.bind_password).is_ok()
     })
 }

@@ -5,31 +5,31 @@
 use crate::ports::Ports;
 use passquorum_domain::authentication::secret::SecretError;
 use passquorum_domain::config::connected_systems::{ConnectedSystem, ScimTarget};
-use passquorum_domain::config::factors::{FactorSettings, Issuer, Provider, RadiusServer};
-use passquorum_domain::config::{GeneralSettings, Problem};
+use passquorum_domain::config::factors::{FactorSettings, MessageProvider, OidcIssuer, RadiusServer};
+use passquorum_domain::config::{ConfigProblem, GeneralSettings};
 use passquorum_domain::ports::{VaultError, fresh_uuid};
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::webhook::Webhook;
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use zeroize::Zeroizing;
 
-const NOT_STORED: &str = "no secret is stored for this server; enter it";
-const OF_ANOTHER_SERVER: &str = "the stored secret was entered for another server; enter it again";
+const NOT_STORED_MESSAGE: &str = "no secret is stored for this server; enter it";
+const SERVER_CHANGED_MESSAGE: &str = "the stored secret was entered for another server; enter it again";
 
 /// A secret as it was entered. Keys of services can be longer than passwords.
-pub struct ClearSecret(Zeroizing<String>);
+pub struct PlaintextSecret(Zeroizing<String>);
 
-impl ClearSecret {
-    const MAX: usize = 4096;
+impl PlaintextSecret {
+    const MAX_LEN: usize = 4096;
 
     pub fn parse(text: String) -> Result<Self, SecretError> {
         let text = Zeroizing::new(text);
         if text.is_empty() {
             Err(SecretError::Empty)
-        } else if text.chars().nth(Self::MAX).is_some() {
-            Err(SecretError::TooLong { max: Self::MAX })
+        } else if text.chars().nth(Self::MAX_LEN).is_some() {
+            Err(SecretError::TooLong { max: Self::MAX_LEN })
         } else if text.chars().any(char::is_control) {
             Err(SecretError::ControlCharacter)
         } else {
@@ -46,16 +46,16 @@ pub fn fill_credential(
     entered: Option<SecretEdit>,
 ) -> Result<Option<&'static str>, VaultError> {
     webhook.credential = match &entered {
-        Some(SecretEdit::Clear(ClearSecret(clear))) => Some(ports.vault.seal(
-            Purpose::Webhook,
+        Some(SecretEdit::Set(PlaintextSecret(clear))) => Some(ports.vault.seal(
+            KeyPurpose::Webhook,
             &webhook.credential_context(),
             clear.trim().as_bytes(),
         )?),
-        Some(SecretEdit::Removed) => None,
+        Some(SecretEdit::Remove) => None,
         None => webhook.kept_credential(stored),
     };
     let had_one = stored.iter().any(|one| one.id == webhook.id && one.credential.is_some());
-    Ok((had_one && entered.is_none() && webhook.credential.is_none()).then_some(OF_ANOTHER_SERVER))
+    Ok((had_one && entered.is_none() && webhook.credential.is_none()).then_some(SERVER_CHANGED_MESSAGE))
 }
 
 /// Gives a SCIM service the token that was entered, or else the stored one. Returns why it has to be entered, if so.
@@ -63,10 +63,10 @@ pub fn fill_token(
     ports: &Ports,
     scim: &mut ScimTarget,
     stored: &[ConnectedSystem],
-    entered: Option<&ClearSecret>,
+    entered: Option<&PlaintextSecret>,
 ) -> Result<Option<&'static str>, VaultError> {
-    let seal = |ClearSecret(clear): &ClearSecret| {
-        ports.vault.seal(Purpose::ServiceSecret, &scim.context(), clear.trim().as_bytes())
+    let seal = |PlaintextSecret(clear): &PlaintextSecret| {
+        ports.vault.seal(KeyPurpose::ServiceSecret, &scim.context(), clear.trim().as_bytes())
     };
     let token = entered.map(seal).transpose()?.or_else(|| scim.kept_token(stored));
     let missing = token.is_none().then_some("no token is stored for this URL; enter it");
@@ -76,26 +76,29 @@ pub fn fill_token(
 
 /// What an author says about a secret. If they say nothing, the stored one stays.
 pub enum SecretEdit {
-    Clear(ClearSecret),
-    Removed,
+    Set(PlaintextSecret),
+    Remove,
 }
 
 /// A server, provider or issuer, as the holder of one secret.
-pub enum Holder<'a> {
+pub enum SecretOwner<'a> {
     Server(&'a mut RadiusServer),
-    Provider(&'a mut Provider),
-    Issuer(&'a mut Issuer),
+    Provider(&'a mut MessageProvider),
+    Issuer(&'a mut OidcIssuer),
 }
 
 /// Every holder, with the path of its secret below the settings.
-pub fn holders(settings: &mut FactorSettings) -> impl Iterator<Item = (String, Holder<'_>)> {
+pub fn holders(settings: &mut FactorSettings) -> impl Iterator<Item = (String, SecretOwner<'_>)> {
     let servers = settings.radius.iter_mut().flat_map(|radius| radius.servers.iter_mut().enumerate());
     let providers = settings.providers.iter_mut().enumerate();
     let issuers = settings.issuers.iter_mut().enumerate();
     servers
-        .map(|(index, one)| (format!("radius.servers[{index}].secret"), Holder::Server(one)))
-        .chain(providers.map(|(index, one)| (format!("providers[{index}].password"), Holder::Provider(one))))
-        .chain(issuers.map(|(index, one)| (format!("issuers[{index}].secret"), Holder::Issuer(one))))
+        .map(|(index, one)| (format!("radius.servers[{index}].secret"), SecretOwner::Server(one)))
+        .chain(
+            providers
+                .map(|(index, one)| (format!("providers[{index}].password"), SecretOwner::Provider(one))),
+        )
+        .chain(issuers.map(|(index, one)| (format!("issuers[{index}].secret"), SecretOwner::Issuer(one))))
 }
 
 /// Stands for a secret until it is sealed or kept. It opens for no server.
@@ -103,7 +106,7 @@ pub fn pending() -> Sealed {
     Sealed(Blob::from(Vec::new()))
 }
 
-impl Holder<'_> {
+impl SecretOwner<'_> {
     /// Its name on the command line.
     pub fn name(&self) -> String {
         match self {
@@ -138,13 +141,13 @@ impl Holder<'_> {
                 Some(servers.find(|one| one.context() == server.context())?.secret.clone())
             }
             Self::Provider(provider) => {
-                let is_same = |one: &&Provider| one.context() == provider.context();
+                let is_same = |one: &&MessageProvider| one.context() == provider.context();
                 let of_account =
                     || stored.providers.iter().filter(is_same).find(|one| one.user == provider.user);
                 stored.provider(&provider.name).or_else(of_account).filter(is_same)?.password.clone()
             }
             Self::Issuer(issuer) => {
-                let is_same = |one: &&Issuer| one.context() == issuer.context();
+                let is_same = |one: &&OidcIssuer| one.context() == issuer.context();
                 let of_client = || stored.issuers.iter().find(is_same);
                 stored.issuer(&issuer.name).or_else(of_client).filter(is_same)?.secret.clone()
             }
@@ -165,7 +168,7 @@ impl Holder<'_> {
             Self::Provider(provider) => provider.context(),
             Self::Issuer(issuer) => issuer.context(),
         };
-        ports.vault.seal(Purpose::ServiceSecret, &context, clear.as_bytes())
+        ports.vault.seal(KeyPurpose::ServiceSecret, &context, clear.as_bytes())
     }
 }
 
@@ -176,18 +179,18 @@ pub fn fill(
     settings: &mut FactorSettings,
     stored: &FactorSettings,
     entered: &BTreeMap<String, SecretEdit>,
-) -> Result<Vec<Problem>, VaultError> {
+) -> Result<Vec<ConfigProblem>, VaultError> {
     let mut problems = Vec::new();
     for (field, mut holder) in holders(settings) {
         let secret = match entered.get(&field) {
-            Some(SecretEdit::Clear(ClearSecret(clear))) => Some(holder.seal(ports, clear)?),
-            Some(SecretEdit::Removed) => None,
+            Some(SecretEdit::Set(PlaintextSecret(clear))) => Some(holder.seal(ports, clear)?),
+            Some(SecretEdit::Remove) => None,
             None => holder.kept(stored),
         };
-        if secret.is_none() && matches!(holder, Holder::Server(_)) {
-            problems.push(Problem { field, message: NOT_STORED.to_owned() });
+        if secret.is_none() && matches!(holder, SecretOwner::Server(_)) {
+            problems.push(ConfigProblem { field, message: NOT_STORED_MESSAGE.to_owned() });
         } else if secret.is_none() && !entered.contains_key(&field) && holder.had_secret(stored) {
-            problems.push(Problem { field, message: OF_ANOTHER_SERVER.to_owned() });
+            problems.push(ConfigProblem { field, message: SERVER_CHANGED_MESSAGE.to_owned() });
         }
         holder.set(secret);
     }
@@ -219,7 +222,7 @@ pub fn adopt_tokens(
     for scim in systems.iter_mut().filter_map(ConnectedSystem::scim_mut) {
         let random = fresh_uuid(ports.entropy.as_ref());
         let sealed =
-            || ports.vault.seal(Purpose::ServiceSecret, &scim.context(), random.to_string().as_bytes());
+            || ports.vault.seal(KeyPurpose::ServiceSecret, &scim.context(), random.to_string().as_bytes());
         scim.token = scim.kept_token(stored).map_or_else(sealed, Ok)?;
     }
     Ok(())
@@ -258,21 +261,21 @@ pub fn with_one_secret(settings: &FactorSettings, path: &str, clear: &str) -> Va
 
 /// Takes the clear secrets out of settings that were sent as JSON, and leaves [`pending`] in their places. `null`
 /// removes a secret.
-pub fn take_entered(written: &mut Value) -> Result<BTreeMap<String, SecretEdit>, Vec<Problem>> {
+pub fn take_entered(written: &mut Value) -> Result<BTreeMap<String, SecretEdit>, Vec<ConfigProblem>> {
     let mut entered = BTreeMap::new();
     let mut problems = Vec::new();
     each_written(written, |field, name, holder| {
         let said = match holder.insert(name.to_owned(), "".into()) {
             None => return,
-            Some(Value::Null) => Ok(SecretEdit::Removed),
+            Some(Value::Null) => Ok(SecretEdit::Remove),
             Some(Value::String(text)) => {
-                ClearSecret::parse(text).map(SecretEdit::Clear).map_err(|error| error.to_string())
+                PlaintextSecret::parse(text).map(SecretEdit::Set).map_err(|error| error.to_string())
             }
             Some(_) => Err("send it as a string, unencrypted".to_owned()),
         };
         match said {
             Ok(said) => drop(entered.insert(field, said)),
-            Err(message) => problems.push(Problem { field, message }),
+            Err(message) => problems.push(ConfigProblem { field, message }),
         }
     });
     if problems.is_empty() { Ok(entered) } else { Err(problems) }

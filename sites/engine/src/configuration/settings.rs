@@ -2,10 +2,10 @@
 //! API's document and the manual are made from these tables.
 
 pub mod connection;
+pub mod email;
 pub mod factors;
 pub mod general;
 pub mod helpdesk;
-pub mod mail;
 pub mod password;
 pub mod policy;
 pub mod reports;
@@ -20,15 +20,15 @@ pub struct Setting {
     pub field: &'static str,
     pub label: &'static str,
     pub hint: &'static str,
-    pub entry: Entry,
+    pub entry: SettingInput,
 }
 
 /// How a person enters a value.
 #[derive(Debug, Clone, Copy)]
-pub enum Entry {
+pub enum SettingInput {
     Line,
     /// One line. An empty one stands for no value.
-    LineOrNone,
+    OptionalLine,
     /// One entry a line.
     Lines,
     /// Lines that are one text, such as PEM certificates.
@@ -36,21 +36,21 @@ pub enum Entry {
     Paragraphs,
     Number,
     /// A number. Nothing entered stands for no value.
-    NumberOrNone,
+    OptionalNumber,
     /// A length of time, in whole seconds.
     Seconds,
-    Check,
+    Checkbox,
     /// One of these. The first stands for a value that is left out.
-    Choice(&'static [Named]),
+    Choice(&'static [SettingOption]),
     /// Any of these, each with a box to tick.
-    Several(&'static [Named]),
+    MultiChoice(&'static [SettingOption]),
     /// The form has its own code for this field.
-    Own,
+    Custom,
 }
 
 /// A value that has a name.
 #[derive(Debug, Clone, Copy)]
-pub struct Named {
+pub struct SettingOption {
     /// As the configuration writes it.
     pub value: &'static str,
     pub label: &'static str,
@@ -61,22 +61,22 @@ pub(crate) const fn setting(
     field: &'static str,
     label: &'static str,
     hint: &'static str,
-    entry: Entry,
+    entry: SettingInput,
 ) -> Setting {
     Setting { field, label, hint, entry }
 }
 
-pub(crate) const fn named(value: &'static str, label: &'static str) -> Named {
-    Named { value, label, hint: "" }
+pub(crate) const fn named(value: &'static str, label: &'static str) -> SettingOption {
+    SettingOption { value, label, hint: "" }
 }
 
-pub(crate) const fn explained(value: &'static str, label: &'static str, hint: &'static str) -> Named {
-    Named { value, label, hint }
+pub(crate) const fn explained(value: &'static str, label: &'static str, hint: &'static str) -> SettingOption {
+    SettingOption { value, label, hint }
 }
 
 /// The settings of one type of the configuration.
 #[derive(Debug, Clone, Copy)]
-pub struct Described {
+pub struct SettingsSection {
     /// What the API's document calls the type.
     pub schema: &'static str,
     /// What the manual calls it.
@@ -91,45 +91,45 @@ const fn described(
     title: &'static str,
     place: &'static str,
     settings: &'static [&'static [Setting]],
-) -> Described {
-    Described { schema, title, place, settings }
+) -> SettingsSection {
+    SettingsSection { schema, title, place, settings }
 }
 
 /// Every type that has settings, in the order of the manual; those of activities are in [`crate::activity`].
-pub const ALL: &[Described] = &[
-    described("Connection", "Domains", "connections/NAME.toml", &[connection::DOMAIN]),
+pub const ALL_SECTIONS: &[SettingsSection] = &[
+    described("Connection", "Domains", "connections/NAME.toml", &[connection::DOMAIN_SETTINGS]),
     described(
         "Ldaps",
         "Domain controllers",
         "connections/NAME.toml, [endpoint.ldaps]",
         &[
-            connection::KIND,
-            connection::CONTROLLERS,
-            &[connection::BASE],
-            connection::SITES,
-            connection::PROTECTED,
-            connection::TRUST,
-            connection::ACCOUNT,
-            &[connection::PASSWORD],
+            connection::KIND_SETTINGS,
+            connection::CONTROLLER_SETTINGS,
+            &[connection::SEARCH_BASE],
+            connection::PUSH_SITES,
+            connection::PROTECTED_GROUPS,
+            connection::TRUSTED_CAS,
+            connection::ACCESS_ACCOUNT,
+            &[connection::BIND_PASSWORD],
         ],
     ),
     described(
         "Policy",
         "Policies",
         "policies/NAME/policy.toml",
-        &[policy::POLICY, &[policy::CONNECTED_SYSTEMS]],
+        &[policy::POLICY_SETTINGS, &[policy::CONNECTED_SYSTEMS]],
     ),
     described(
         "MethodList",
         "Methods of a policy",
         "policies/NAME/policy.toml, [methods]",
-        &[&[policy::OFFERED_METHODS, factors::PRIVILEGED, policy::QUESTIONS_UNTIL]],
+        &[&[policy::OFFERED_METHODS, factors::PRIVILEGED_REQUIREMENT, policy::QUESTIONS_UNTIL]],
     ),
     described(
         "Safeguards",
         "Safeguards of a policy",
         "policies/NAME/policy.toml, [safeguards]",
-        &[policy::SAFEGUARDS, policy::GUESSES, &[policy::PROTECTED_GROUPS]],
+        &[policy::SAFEGUARD_SETTINGS, policy::GUESS_LIMIT_SETTINGS, &[policy::PROTECTED_GROUPS]],
     ),
     described(
         "FirstPasswordSettings",
@@ -137,100 +137,115 @@ pub const ALL: &[Described] = &[
         "policies/NAME/policy.toml, [first_password]",
         &[policy::FIRST_PASSWORD],
     ),
-    described("Notices", "Email about tasks", "policies/NAME/policy.toml, [notices]", &[policy::NOTICES]),
+    described(
+        "Notices",
+        "Email about tasks",
+        "policies/NAME/policy.toml, [notices]",
+        &[policy::NOTIFICATION_SETTINGS],
+    ),
     described(
         "EnforcementRules",
         "Invitations and reminders",
         "policies/NAME/policy.toml, [enforcement]",
-        &[&[policy::REGISTRATION, policy::PASSWORD_EXPIRY]],
+        &[&[policy::REGISTRATION_REMINDER, policy::EXPIRY_REMINDER]],
     ),
     described(
         "Lockout",
         "Locks",
         "policies/NAME/policy.toml, [lockout]; general.toml, [source_limit]",
-        &[general::LOCKOUT],
+        &[general::LOCKOUT_SETTINGS],
     ),
     described(
         "LanguageSettings",
         "Languages",
         "languages.toml",
-        &[&[general::LANGUAGES, general::OWN_TEXTS]],
+        &[&[general::OFFERED_LANGUAGES, general::CUSTOM_TEXTS]],
     ),
-    described("AttemptSettings", "Attempt counting", "general.toml, [attempts]", &[general::ATTEMPTS]),
-    described("QaPolicy", "Security questions", "policies/NAME/questions.toml", &[policy::QUESTIONS]),
-    described("LengthRule", "Password rule: length", "policies/NAME/password.toml", &[password::LENGTH]),
+    described(
+        "AttemptSettings",
+        "Attempt counting",
+        "general.toml, [attempts]",
+        &[general::ATTEMPT_SETTINGS],
+    ),
+    described("QaPolicy", "Security questions", "policies/NAME/questions.toml", &[policy::QUESTION_SETTINGS]),
+    described("LengthRule", "Password rule: length", "policies/NAME/password.toml", &[password::LENGTH_RULE]),
     described(
         "ComplexityRule",
         "Password rule: complexity",
         "policies/NAME/password.toml",
-        &[password::COMPLEXITY],
+        &[password::COMPLEXITY_RULE],
     ),
     described(
         "RepetitionRule",
         "Password rule: repetition",
         "policies/NAME/password.toml",
-        &[password::REPETITION],
+        &[password::REPETITION_RULE],
     ),
     described(
         "SequenceRule",
         "Password rule: sequence",
         "policies/NAME/password.toml",
-        &[password::SEQUENCE],
+        &[password::SEQUENCE_RULE],
     ),
     described(
         "SymmetryRule",
         "Password rule: symmetry",
         "policies/NAME/password.toml",
-        &[password::SYMMETRY],
+        &[password::SYMMETRY_RULE],
     ),
     described(
         "DictionaryRule",
         "Password rule: dictionary",
         "policies/NAME/password.toml",
-        &[&[password::WORDS], password::DICTIONARY],
+        &[&[password::REFUSED_WORDS], password::DICTIONARY_RULE],
     ),
     described(
         "PropertiesRule",
         "Password rule: details of the user",
         "policies/NAME/password.toml",
-        &[password::PROPERTIES],
+        &[password::USER_PROPERTY_RULE],
     ),
-    described("PasswordPolicy", "Password policies", "passwords.toml, [[policies]]", &[password::POLICY]),
+    described(
+        "PasswordPolicy",
+        "Password policies",
+        "passwords.toml, [[policies]]",
+        &[password::POLICY_SETTINGS],
+    ),
     described(
         "PasswordScope",
         "Users of a password policy",
         "passwords.toml, scope of a policy",
-        &[&[password::OUS, password::GROUPS]],
+        &[&[password::SCOPE_OUS, password::SCOPE_GROUPS]],
     ),
     described(
         "PolicyRule",
         "Any rule of a password policy",
         "passwords.toml, rules of a policy",
-        &[&[password::SITES_ONLY, password::TEXT]],
+        &[&[password::SITES_ONLY, password::CUSTOM_TEXT]],
     ),
     described(
         "PolicyMessage",
         "Message of a password policy",
         "passwords.toml, message of a policy",
-        &[&[password::MESSAGE, password::HIDES_RULES]],
+        &[&[password::CUSTOM_MESSAGE, password::HIDES_RULES]],
     ),
     described(
         "RequiredRule",
         "Password policy: required characters",
         "passwords.toml, rule.Required",
-        &[password::REQUIRED],
+        &[password::REQUIRED_CHARS_RULE],
     ),
     described(
         "DisallowedRule",
         "Password policy: disallowed characters",
         "passwords.toml, rule.Disallowed",
-        &[password::DISALLOWED],
+        &[password::DISALLOWED_CHARS_RULE],
     ),
     described(
         "KeyboardRule",
         "Password policy: keyboard patterns",
         "passwords.toml, rule.Keyboard",
-        &[password::KEYBOARD],
+        &[password::KEYBOARD_RULE],
     ),
     described(
         "WordRule",
@@ -248,31 +263,31 @@ pub const ALL: &[Described] = &[
         "SimilarityRule",
         "Password policy: similarity",
         "passwords.toml, rule.Similarity",
-        &[password::SIMILARITY],
+        &[password::SIMILARITY_RULE],
     ),
     described(
         "HistoryRule",
         "Password policy: history",
         "passwords.toml, rule.History",
-        &[password::HISTORY],
+        &[password::HISTORY_RULE],
     ),
     described(
         "AgeRule",
         "Password policy: age",
         "passwords.toml, rule.Age",
-        &[password::AGE, &[password::BY_LENGTH]],
+        &[password::AGE_RULE, &[password::MAX_AGE_BY_LENGTH]],
     ),
     described(
         "ControllerSettings",
         "Password rules on domain controllers",
         "passwords.toml, [[controllers]]",
-        &[&[password::CONTAINER], password::CONTROLLERS],
+        &[&[password::RULES_CONTAINER], password::CONTROLLER_SETTINGS],
     ),
     described(
         "ConnectedSystem",
         "Connected systems",
         "passwords.toml, [[connected_systems]]",
-        &[&[password::SYSTEM_NAME], password::SYSTEM],
+        &[&[password::SYSTEM_NAME], password::SYSTEM_SETTINGS],
     ),
     described(
         "LdapTarget",
@@ -290,37 +305,40 @@ pub const ALL: &[Described] = &[
         "HelpdeskPolicy",
         "Helpdesk",
         "policies/NAME/policy.toml, [helpdesk]",
-        &[helpdesk::TASKS, &[helpdesk::VERIFIES, helpdesk::CALLER_FACTORS, helpdesk::ANOTHER_WAY]],
+        &[
+            helpdesk::TASK_SETTINGS,
+            &[helpdesk::VERIFICATION_REQUIRED, helpdesk::CALLER_FACTORS, helpdesk::MANUAL_VERIFICATION],
+        ],
     ),
     described(
         "Verification",
         "Caller verification",
         "policies/NAME/policy.toml, [helpdesk.verification]",
-        &[helpdesk::VERIFICATION],
+        &[helpdesk::VERIFICATION_SETTINGS],
     ),
     described(
         "General",
         "General",
         "general.toml",
         &[
-            general::ORGANISATION,
+            general::ORGANISATION_SETTINGS,
             general::PERSONAL_DATA,
-            general::NODES,
+            general::NODE_SETTINGS,
             &[general::DAILY_TASKS],
-            general::MONITORING,
+            general::MONITORING_SETTINGS,
         ],
     ),
     described(
         "Logon",
         "How users identify themselves",
         "general.toml, [logon]",
-        &[general::LOGON, &[general::SEARCH]],
+        &[general::LOGON_SETTINGS, &[general::SEARCH_ENABLED]],
     ),
     described(
         "LogonIdentifier",
         "Alternative to the logon name",
         "general.toml, [logon.identifier]",
-        &[general::IDENTIFIER],
+        &[general::IDENTIFIER_SETTINGS],
     ),
     described(
         "LogonSearch",
@@ -334,60 +352,79 @@ pub const ALL: &[Described] = &[
         "general.toml, [mirror]",
         &[&[general::MIRROR_CONTAINER, general::MIRROR_CONNECTION]],
     ),
-    described("OfflineSettings", "Offline reset", "general.toml, [offline]", &[general::OFFLINE]),
-    described("ReportSettings", "Reports", "general.toml, [reports]", &[reports::MAILED, reports::ALLOWANCE]),
-    described("HistorySettings", "History", "general.toml, [history]", &[general::HISTORY]),
-    described("Looks", "Appearance", "looks.toml", &[&[general::LOGO, general::DARK_LOGO], general::FOOTER]),
-    described("Accent", "Colours", "looks.toml, [accent]", &[general::ACCENT]),
-    described("Mail", "Email", "mail.toml", &[mail::MAIL]),
-    described("MailServer", "Mail servers", "mail.toml, [[servers]]", &[mail::SERVER]),
+    described("OfflineSettings", "Offline reset", "general.toml, [offline]", &[general::OFFLINE_SETTINGS]),
+    described(
+        "ReportSettings",
+        "Reports",
+        "general.toml, [reports]",
+        &[reports::EMAILED_REPORTS, reports::ALLOWANCE_SETTINGS],
+    ),
+    described("HistorySettings", "History", "general.toml, [history]", &[general::HISTORY_SETTINGS]),
+    described(
+        "Looks",
+        "Appearance",
+        "looks.toml",
+        &[&[general::LOGO, general::DARK_LOGO], general::FOOTER_SETTINGS],
+    ),
+    described("Accent", "Colours", "looks.toml, [accent]", &[general::ACCENT_COLOURS]),
+    described("Mail", "Email", "mail.toml", &[email::EMAIL_SETTINGS]),
+    described("MailServer", "Mail servers", "mail.toml, [[servers]]", &[email::SERVER_SETTINGS]),
     described(
         "MailLogin",
         "Mail server account",
         "mail.toml, login of a server",
-        &[&[mail::USER, mail::PASSWORD]],
+        &[&[email::SMTP_USER, email::SMTP_PASSWORD]],
     ),
     described(
         "OauthClient",
         "Tokens for a mail server",
         "mail.toml, login.oauth of a server",
-        &[&[mail::TOKEN_URL, mail::CLIENT, mail::SCOPE]],
+        &[&[email::TOKEN_URL, email::OAUTH_CLIENT_ID, email::OAUTH_SCOPE]],
     ),
-    described("Webhook", "Webhooks", "webhooks.toml, [[webhooks]]", &[mail::WEBHOOK]),
-    described("Factors", "Sites and passkeys", "factors.toml", &[factors::SITES]),
-    described("Radius", "RADIUS", "factors.toml, [radius]", &[factors::RADIUS]),
-    described("RadiusServer", "RADIUS servers", "factors.toml, servers of [radius]", &[factors::SERVER]),
+    described("Webhook", "Webhooks", "webhooks.toml, [[webhooks]]", &[email::WEBHOOK_SETTINGS]),
+    described("Factors", "Sites and passkeys", "factors.toml", &[factors::SITE_SETTINGS]),
+    described("Radius", "RADIUS", "factors.toml, [radius]", &[factors::RADIUS_SETTINGS]),
+    described(
+        "RadiusServer",
+        "RADIUS servers",
+        "factors.toml, servers of [radius]",
+        &[factors::RADIUS_SERVER_SETTINGS],
+    ),
     described(
         "Provider",
         "Providers of text messages, calls and push notifications",
         "factors.toml, [[providers]]",
-        &[factors::PROVIDER, factors::RECIPIENTS, factors::CODES],
+        &[factors::PROVIDER_SETTINGS, factors::RECIPIENT_SETTINGS, factors::CODE_SETTINGS],
     ),
     described(
         "ProviderRequest",
         "Requests to a provider",
         "factors.toml, start, poll and check of a provider",
-        &[factors::REQUEST],
+        &[factors::REQUEST_SETTINGS],
     ),
     described(
         "Issuer",
         "Identity providers",
         "factors.toml, [[issuers]]",
-        &[factors::ISSUER, factors::ASSURANCE, &[factors::GROUPS_CLAIM, factors::CLAIMED_GROUPS]],
+        &[
+            factors::ISSUER_SETTINGS,
+            factors::ASSURANCE_SETTINGS,
+            &[factors::GROUPS_CLAIM, factors::CLAIMED_GROUPS],
+        ],
     ),
     described(
         "StaffSignIn",
         "Staff sign-in",
         "factors.toml, [staff]",
         &[
-            &[factors::STAFF_ISSUERS, factors::KERBEROS],
-            factors::WAYS,
+            &[factors::STAFF_ISSUERS, factors::KERBEROS_SIGN_IN],
+            factors::SIGN_IN_METHODS,
             &[
-                factors::EMERGENCY,
-                factors::ROLES,
+                factors::EMERGENCY_GROUPS,
+                factors::SECOND_FACTOR_ROLES,
                 factors::SECOND_FACTORS,
                 factors::FIRST_FACTOR,
-                factors::FRESH_FOR,
+                factors::REAUTH_INTERVAL,
             ],
             &[factors::BULK_APPROVAL],
         ],
@@ -396,17 +433,17 @@ pub const ALL: &[Described] = &[
         "AuthenticationMethods",
         "Combination of methods",
         "policies/NAME/workflows/NAME.toml, AuthenticationMethods",
-        &[&[factors::QUESTIONS_FADE, factors::PRIVILEGED]],
+        &[&[factors::QUESTIONS_FADE, factors::PRIVILEGED_REQUIREMENT]],
     ),
     described(
         "Requirement",
         "How many methods a user needs",
         "policies/NAME/workflows/NAME.toml, needs and privileged.needs of AuthenticationMethods; the same in [methods] of policy.toml",
-        &[factors::REQUIREMENT],
+        &[factors::REQUIREMENT_SETTINGS],
     ),
 ];
 
-impl Described {
+impl SettingsSection {
     /// The paths of the tables that hold this type in one file of a tree, from `place`: `FILE`, `FILE, [TABLE]` or
     /// `FILE, FIELD of [TABLE]`. A path that is not empty ends with a dot.
     fn tables_in(&self, file: &str) -> impl Iterator<Item = String> {
@@ -424,13 +461,13 @@ impl Described {
 /// The paths of the lengths of time in one file of a tree, such as `lockout.duration`.
 pub fn times_in(file: &str) -> Vec<String> {
     let mut paths = Vec::new();
-    for described in ALL {
+    for described in ALL_SECTIONS {
         let times = described
             .settings
             .iter()
             .copied()
             .flatten()
-            .filter(|setting| matches!(setting.entry, Entry::Seconds));
+            .filter(|setting| matches!(setting.entry, SettingInput::Seconds));
         paths.extend(times.flat_map(|time| described.tables_in(file).map(|table| table + time.field)));
     }
     paths

@@ -5,26 +5,26 @@
 //! That browser may change the configuration only until a newer link is made or a group has
 //! a role on the Admin site. The address of a visitor counts for nothing: behind a load balancer anyone may seem to come from the node's own host.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use crate::visitor::session::{BrowserId, SealedCookie};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{Vault, VaultError};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{KeyedHash, Revision};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 
 /// The address of the set-up on a node's site.
-pub const PATH: &str = "/admin/setup";
-const LINK_LIFE: Span = Span::hours(24);
+pub const SETUP_PATH: &str = "/admin/setup";
+const LINK_TTL: Span = Span::hours(24);
 /// Long enough to wait for an administrator of the domain who runs the script.
-const SESSION: Span = Span::hours(8);
+const SESSION_TTL: Span = Span::hours(8);
 
 pub fn is_open(config: &RealmConfig) -> bool {
     config.administrators.is_empty()
@@ -38,12 +38,14 @@ fn proof(
     until: Timestamp,
 ) -> Result<KeyedHash, VaultError> {
     let made = made.map(|seq| format!(" of record {seq}")).unwrap_or_default();
-    vault
-        .keyed_hash(Purpose::Session, format!("set-up link at {revision} until {}{made}", until.0).as_bytes())
+    vault.keyed_hash(
+        KeyPurpose::Session,
+        format!("set-up link at {revision} until {}{made}", until.0).as_bytes(),
+    )
 }
 
 /// The audit record about the newest link.
-fn last_made(state: &State) -> Option<u64> {
+fn last_made(state: &RealmState) -> Option<u64> {
     state.audit().rev().find(|record| record.event == AuditEvent::SetupLinkMade).map(|record| record.seq)
 }
 
@@ -59,18 +61,18 @@ fn link(
     made: Option<u64>,
     now: Timestamp,
 ) -> Result<String, VaultError> {
-    let until = now.plus(LINK_LIFE);
+    let until = now.plus(LINK_TTL);
     let key = [until.0.to_be_bytes().as_slice(), &proof(vault, revision, made, until)?.0].concat();
-    Ok(format!("{}{PATH}?key={}", site_url.trim_end_matches('/'), URL_SAFE_NO_PAD.encode(key)))
+    Ok(format!("{}{SETUP_PATH}?key={}", site_url.trim_end_matches('/'), URL_SAFE_NO_PAD.encode(key)))
 }
 
 /// Makes another link on a running node, and records that.
-pub async fn another_link(ports: &Ports, actor: Actor) -> Result<String, Failure> {
+pub async fn another_link(ports: &Ports, actor: Actor) -> Result<String, AppError> {
     let config = ports.current_config().await?;
     if !is_open(&config) {
         let why =
             "the realm has administrators, so its set-up is over; passquorum access set changes their groups";
-        return Err(Failure::new(ErrorCode::NotFound).because(why));
+        return Err(AppError::new(ErrorCode::NotFound).because(why));
     }
     ports.commit(actor, Action::Record { event: AuditEvent::SetupLinkMade, subject: None }).await?;
     let state = ports.current().await?;
@@ -79,7 +81,7 @@ pub async fn another_link(ports: &Ports, actor: Actor) -> Result<String, Failure
 }
 
 /// Whether the key of a link is valid in this state.
-pub fn admits(ports: &Ports, state: &State, key: &str) -> bool {
+pub fn admits(ports: &Ports, state: &RealmState, key: &str) -> bool {
     let (Some(config), made) = (state.config(), last_made(state)) else { return false };
     // The record about a newer link may have left the audit window.
     let is_known = made.is_some() || state.audit().next().is_none_or(|oldest| oldest.seq == 1);
@@ -94,12 +96,12 @@ pub fn admits(ports: &Ports, state: &State, key: &str) -> bool {
 }
 
 /// The value of the cookie for the browser that has used a link. `state` is the one that admitted it.
-pub fn session(ports: &Ports, state: &State, browser: BrowserId) -> Result<String, Failure> {
-    SealedCookie::Setup.seal(ports, browser, ports.now().plus(SESSION), &state.totals().audit_seq)
+pub fn session(ports: &Ports, state: &RealmState, browser: BrowserId) -> Result<String, AppError> {
+    SealedCookie::Setup.seal(ports, browser, ports.now().plus(SESSION_TTL), &state.totals().audit_seq)
 }
 
 /// Whether a browser with this cookie may change the configuration. The audit must show that no link was made since it came in.
-pub fn continues(ports: &Ports, state: &State, browser: BrowserId, held: &str) -> bool {
+pub fn continues(ports: &Ports, state: &RealmState, browser: BrowserId, held: &str) -> bool {
     let is_latest = |seq: u64| {
         state.audit().next().is_some_and(|oldest| oldest.seq <= seq)
             && state.audit_after(seq).all(|record| record.event != AuditEvent::SetupLinkMade)

@@ -3,12 +3,13 @@
 use crate::users::once_each;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
-use passquorum_domain::ports::{Directory, DirectoryError, Listing};
+use passquorum_domain::ports::{Directory, DirectoryError, UserFilter};
 use std::time::Duration;
 use tokio::time::timeout;
 
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(10);
-pub const REMEDY: &str = "Give the role to a group that lists its members by DN, such as a groupOfNames.";
+pub const REMEDY_TEXT: &str =
+    "Give the role to a group that lists its members by DN, such as a groupOfNames.";
 
 /// The groups of all roles, if this kind of directory has unproven memberships.
 #[must_use]
@@ -45,7 +46,7 @@ async fn collect(
         if missing.contains(group) {
             continue;
         }
-        let listing = Listing { member_of: Some(group.clone()), ..Listing::default() };
+        let listing = UserFilter { member_of: Some(group.clone()), ..UserFilter::default() };
         let mut pages = directory.list(&listing).await?;
         while let Some(page) = pages.next().await? {
             for member in page {

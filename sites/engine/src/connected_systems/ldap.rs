@@ -2,14 +2,14 @@
 
 use super::{SystemError, by_value, is_same, values};
 use crate::ports::Ports;
-use crate::users::standing::{self, Standing};
+use crate::users::standing::{self, UserStanding};
 use crate::users::{self, DirectoryMatch, DirectoryMatches};
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::connected_systems::LdapTarget;
 use passquorum_domain::directory::{DistinguishedName, UserRecord, UserRef};
 use passquorum_domain::ports::{
-    Directory, DirectoryError, Found, PasswordCheck, PasswordOwner, ResetOptions, Retry,
+    Directory, DirectoryError, PasswordCheck, PasswordOwner, ResetOptions, RetrySafety, UserLookup,
 };
 use passquorum_domain::types::error_code::ErrorCode;
 use std::sync::Arc;
@@ -45,9 +45,9 @@ pub(super) async fn find(
     let directory = ports.directories.open(target.connection).await?;
     let attribute = target.attribute;
     let record = match directory.find(&by_value(attribute, value)).await? {
-        Found::One(record) => record,
-        Found::Nobody => return Err(SystemError::no_account(attribute.ldap_name(), value)),
-        Found::Several => return Err(SystemError::ambiguous(attribute.ldap_name(), value)),
+        UserLookup::One(record) => record,
+        UserLookup::NotFound => return Err(SystemError::no_account(attribute.ldap_name(), value)),
+        UserLookup::Ambiguous => return Err(SystemError::ambiguous(attribute.ldap_name(), value)),
     };
     let (held, owner, belonging, AccountViews { standings, served_as }) = tokio::try_join!(
         values(&*directory, &record.user, attribute),
@@ -83,7 +83,7 @@ pub(super) async fn find(
 
 /// An account as all connections show it.
 struct AccountViews {
-    standings: Vec<Standing>,
+    standings: Vec<UserStanding>,
     served_as: Option<UserRef>,
 }
 
@@ -121,7 +121,7 @@ impl LdapAccount {
         let Err(error) = self.directory.reset_password(&record.user, new, options).await else {
             return Ok(());
         };
-        if error.retry == Retry::Unknown {
+        if error.retry == RetrySafety::Unknown {
             return Err(SystemError::new(ErrorCode::UnknownOutcome, error));
         }
         if !error.reason.refuses_password() {

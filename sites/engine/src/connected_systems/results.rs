@@ -1,14 +1,14 @@
 //! What became of a new password in each connected system. The tickets say it, so every node knows it.
 
-use crate::failure::Failure;
-use crate::locale::{Key, Texts};
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts};
 use crate::ports::Ports;
 use passquorum_domain::config::connected_systems::ConnectedSystem;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::ticket::{TicketResult, TicketState};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::TicketId;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use serde::{Deserialize, Serialize};
 
 /// How often one password is tried in one system.
@@ -66,14 +66,14 @@ impl SystemResult {
         self == Self::Set
     }
 
-    fn words(self) -> Key {
+    fn words(self) -> MessageKey {
         match self {
-            Self::Set => Key("system-set"),
-            Self::Refused => Key("system-refused"),
-            Self::Unreachable => Key("system-unreachable"),
-            Self::Unknown => Key("system-unknown"),
-            Self::NoAccount => Key("system-no-account"),
-            Self::NotAllowed => Key("system-not-allowed"),
+            Self::Set => MessageKey("system-set"),
+            Self::Refused => MessageKey("system-refused"),
+            Self::Unreachable => MessageKey("system-unreachable"),
+            Self::Unknown => MessageKey("system-unknown"),
+            Self::NoAccount => MessageKey("system-no-account"),
+            Self::NotAllowed => MessageKey("system-not-allowed"),
         }
     }
 }
@@ -90,14 +90,14 @@ impl SystemTries {
     /// `main` is the ticket under which the user's own directory took the password. All others derive from it.
     pub(crate) fn of(
         ports: &Ports,
-        state: &State,
+        state: &RealmState,
         main: TicketId,
         system: &ConnectedSystem,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, AppError> {
         let mut tries = Self { latest: None, next: None, may_have_it: false };
         for number in 0..MAX_TRIES {
             let named = format!("passquorum ticket {main} in {} {number}", system.name);
-            let hash = ports.vault.keyed_hash(Purpose::Session, named.as_bytes())?.0;
+            let hash = ports.vault.keyed_hash(KeyPurpose::Session, named.as_bytes())?.0;
             let id = TicketId(
                 uuid::Builder::from_random_bytes(hash.first_chunk().copied().unwrap_or_default()).into_uuid(),
             );

@@ -6,9 +6,9 @@ use futures::future::try_join_all;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::connected_systems::{ScimAttribute, ScimTarget};
 use passquorum_domain::config::factors::HttpMethod;
-use passquorum_domain::ports::{HttpRequest, HttpResponse, ServiceError, Services};
+use passquorum_domain::ports::{ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use passquorum_domain::webhook::WebhookUrl;
 use serde::Deserialize;
@@ -22,7 +22,7 @@ const MAX_GROUPS: usize = 200;
 
 #[derive(Clone)]
 struct ScimClient {
-    services: Arc<dyn Services>,
+    services: Arc<dyn ExternalServices>,
     url: WebhookUrl,
     authorities: String,
     authorization: Zeroizing<String>,
@@ -40,22 +40,22 @@ struct ListResponse {
     #[serde(rename = "totalResults")]
     total: usize,
     #[serde(rename = "Resources", default)]
-    resources: Option<Vec<Resource>>,
+    resources: Option<Vec<ScimResource>>,
 }
 
 /// A user or a group.
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Resource {
+struct ScimResource {
     id: String,
     user_name: Option<String>,
     external_id: Option<String>,
     active: Option<bool>,
-    groups: Option<Vec<Reference>>,
+    groups: Option<Vec<ScimReference>>,
 }
 
 #[derive(Deserialize)]
-struct Reference {
+struct ScimReference {
     value: String,
 }
 
@@ -72,7 +72,7 @@ pub(super) async fn find(
 ) -> Result<ScimAccount, SystemError> {
     let client = ScimClient::of(ports, target)?;
     let attribute = target.attribute;
-    let user = match <[Resource; 1]>::try_from(client.users(attribute, value).await?) {
+    let user = match <[ScimResource; 1]>::try_from(client.users(attribute, value).await?) {
         Ok([user]) if user.has(attribute, value) => user,
         Err(all) if all.len() > 1 => return Err(SystemError::ambiguous(attribute.name(), value)),
         Ok(_) | Err(_) => return Err(SystemError::no_account(attribute.name(), value)),
@@ -88,7 +88,7 @@ pub(super) async fn find(
     Ok(ScimAccount { client, id: user.id, name })
 }
 
-impl Resource {
+impl ScimResource {
     fn has(&self, attribute: ScimAttribute, value: &str) -> bool {
         match attribute {
             ScimAttribute::UserName => self.user_name.as_deref().is_some_and(|name| is_same(name, value)),
@@ -117,7 +117,7 @@ impl ScimAccount {
                 300..=499 | 501 | 503 => refusal(status),
                 _ => SystemError::new(ErrorCode::UnknownOutcome, format!("it answers with HTTP {status}")),
             }),
-            Err(error @ (ServiceError::Late | ServiceError::Broken(_))) => {
+            Err(error @ (ServiceError::Timeout | ServiceError::Broken(_))) => {
                 Err(SystemError::new(ErrorCode::UnknownOutcome, error))
             }
             Err(error) => Err(SystemError::new(ErrorCode::ServiceFailed, error)),
@@ -127,8 +127,10 @@ impl ScimAccount {
 
 impl ScimClient {
     fn of(ports: &Ports, target: &ScimTarget) -> Result<Self, SystemError> {
-        let token =
-            ports.vault.open(Purpose::ServiceSecret, &target.context(), &target.token).map_err(unusable)?;
+        let token = ports
+            .vault
+            .open(KeyPurpose::ServiceSecret, &target.context(), &target.token)
+            .map_err(unusable)?;
         Ok(Self {
             services: Arc::clone(&ports.services),
             url: target.url.clone(),
@@ -163,7 +165,7 @@ impl ScimClient {
         attribute: &str,
         value: &str,
         wanted: &str,
-    ) -> Result<Vec<Resource>, SystemError> {
+    ) -> Result<Vec<ScimResource>, SystemError> {
         let filter = encoded(&format!("{attribute} eq {}", serde_json::Value::from(value)));
         let request =
             self.request(HttpMethod::Get, &format!("{endpoint}?filter={filter}&attributes={wanted}"))?;
@@ -189,7 +191,7 @@ impl ScimClient {
         Ok(resources)
     }
 
-    async fn users(&self, attribute: ScimAttribute, value: &str) -> Result<Vec<Resource>, SystemError> {
+    async fn users(&self, attribute: ScimAttribute, value: &str) -> Result<Vec<ScimResource>, SystemError> {
         self.search("Users", attribute.name(), value, "userName,externalId,active,groups").await
     }
 
@@ -207,7 +209,7 @@ impl ScimClient {
     }
 
     /// The ids of the user's groups at any depth. Services need not fill `groups`, nor list nested groups there.
-    async fn groups_of(&self, user: &Resource) -> Result<BTreeSet<String>, SystemError> {
+    async fn groups_of(&self, user: &ScimResource) -> Result<BTreeSet<String>, SystemError> {
         let mut all: BTreeSet<_> = user.groups.iter().flatten().map(|group| group.value.clone()).collect();
         let mut members: Vec<_> = all.iter().chain([&user.id]).cloned().collect();
         while !members.is_empty() {

@@ -1,11 +1,11 @@
 //! The state of the daily tasks as users of the Admin site and the API see it, and the request to run one now.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::config::daily_time::DailyTime;
 use passquorum_domain::config::schedule::TaskKind;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{DailyTask, TaskCount, TaskStep};
@@ -76,7 +76,7 @@ pub struct PolicyView {
 }
 
 impl TaskOverview {
-    pub fn of(state: &State, config: &RealmConfig, now: Timestamp) -> Self {
+    pub fn of(state: &RealmState, config: &RealmConfig, now: Timestamp) -> Self {
         let alias = |id: ConnectionId| config.connection(id).map(|connection| connection.alias.clone());
         let kept = state
             .tasks()
@@ -133,7 +133,7 @@ impl TaskOverview {
 }
 
 /// Requests a run of the tasks with this name now, for one domain or for all. Returns the number of these tasks.
-pub async fn ask(ports: &Ports, actor: &Actor, name: &str, domain: Option<&str>) -> Result<usize, Failure> {
+pub async fn ask(ports: &Ports, actor: &Actor, name: &str, domain: Option<&str>) -> Result<usize, AppError> {
     let config = ports.current_config().await?;
     let meant = domain.map(|typed| passquorum_text::named(&config.connections, |one| &one.alias, typed));
     let is_meant = |task: &DailyTask| {
@@ -143,10 +143,10 @@ pub async fn ask(ports: &Ports, actor: &Actor, name: &str, domain: Option<&str>)
     let tasks: Vec<DailyTask> = DailyTask::of(&config).into_iter().filter(is_meant).collect();
     if tasks.is_empty() {
         let why = "this task is not set up: configure reminders in a policy that serves the domain, users who have left in the general settings, the maximum age in a password policy, and emailed reports under Reports";
-        return Err(Failure::new(ErrorCode::NotFound).because(why));
+        return Err(AppError::new(ErrorCode::NotFound).because(why));
     }
     for task in &tasks {
-        let action = Action::DailyTask { task: *task, step: TaskStep::Ask };
+        let action = Action::DailyTask { task: *task, step: TaskStep::Request };
         ports.commit(actor.clone(), action).await?;
     }
     Ok(tasks.len())

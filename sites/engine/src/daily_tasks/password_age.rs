@@ -2,14 +2,14 @@
 //! the next logon, wherever that is. Accounts whose password never expires, those that may not change it, and the
 //! realm's access accounts, are left alone.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::passwords::age;
 use crate::ports::Ports;
 use crate::run::{TicketedChange, carry_out};
 use crate::users;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{ListedUser, UserRef};
-use passquorum_domain::ports::{Listing, fresh_uuid};
+use passquorum_domain::ports::{UserFilter, fresh_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::daily_task::TaskCount;
 use passquorum_domain::state::ticket::TicketKind;
@@ -22,7 +22,7 @@ pub(super) async fn expire(
     ports: &Ports,
     connection: ConnectionId,
     leads: impl Fn() -> bool,
-) -> Result<TaskCount, Failure> {
+) -> Result<TaskCount, AppError> {
     let config = ports.current_config().await?;
     let may_be_old = |user: &ListedUser| {
         user.password_set.is_some_and(|set| age::possible_ends(&config, set).any(|end| end <= ports.now()))
@@ -31,7 +31,7 @@ pub(super) async fn expire(
         .directories
         .open(connection)
         .await?
-        .list(&Listing { expiry: true, ..Listing::default() })
+        .list(&UserFilter { expiry: true, ..UserFilter::default() })
         .await?;
     let mut candidates = Vec::new();
     while let Some(page) = pages.next().await? {
@@ -42,13 +42,13 @@ pub(super) async fn expire(
     let mut left_out = 0_u64;
     for user in candidates {
         if !leads() || ports.local_config().is_none_or(|now| now.revision != config.revision) {
-            return Err(Failure::new(ErrorCode::ConditionFailed));
+            return Err(AppError::new(ErrorCode::ConditionFailed));
         }
         match expire_one(ports, &config, &user).await {
-            Ok(Age::Allowed) => {}
-            Ok(Age::TooOldInShadow) => in_shadow += 1,
-            Ok(Age::CannotChange) => left_out += 1,
-            Ok(Age::Expired) => counted.people += 1,
+            Ok(PasswordAgeOutcome::Allowed) => {}
+            Ok(PasswordAgeOutcome::TooOldInShadow) => in_shadow += 1,
+            Ok(PasswordAgeOutcome::CannotChange) => left_out += 1,
+            Ok(PasswordAgeOutcome::Expired) => counted.people += 1,
             Err(failure) if failure.code == ErrorCode::DirectoryUnreachable => return Err(failure),
             Err(failure) => {
                 tracing::warn!(user = %user.guid, %failure, "cannot make a user change a password that is too old");
@@ -71,27 +71,37 @@ pub(super) async fn expire(
     Ok(counted)
 }
 
-enum Age {
+enum PasswordAgeOutcome {
     Allowed,
     TooOldInShadow,
     CannotChange,
     Expired,
 }
 
-async fn expire_one(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<Age, Failure> {
-    let Some(matches) = users::matches_of(ports, config, user).await? else { return Ok(Age::Allowed) };
+async fn expire_one(
+    ports: &Ports,
+    config: &RealmConfig,
+    user: &UserRef,
+) -> Result<PasswordAgeOutcome, AppError> {
+    let Some(matches) = users::matches_of(ports, config, user).await? else {
+        return Ok(PasswordAgeOutcome::Allowed);
+    };
     let matched = &matches.first;
     let status = matches.first.record.status;
     if status.disabled || status.must_change_password || matches.is_access_account(config) {
-        return Ok(Age::Allowed);
+        return Ok(PasswordAgeOutcome::Allowed);
     }
     let ends = age::ends(ports, config, matched).await?;
     let is_over = |end| end <= ports.now();
     if !ends.enforced.is_some_and(is_over) {
-        return Ok(if ends.shadow.is_some_and(is_over) { Age::TooOldInShadow } else { Age::Allowed });
+        return Ok(if ends.shadow.is_some_and(is_over) {
+            PasswordAgeOutcome::TooOldInShadow
+        } else {
+            PasswordAgeOutcome::Allowed
+        });
     }
     if !matched.directory.may_change_password(&matched.record.user).await? {
-        return Ok(Age::CannotChange);
+        return Ok(PasswordAgeOutcome::CannotChange);
     }
     let change = TicketedChange {
         actor: Actor::Realm,
@@ -106,5 +116,5 @@ async fn expire_one(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Resu
     let directory = Arc::clone(&matched.directory);
     let user = matched.record.user.clone();
     carry_out(ports, change, async move { directory.set_must_change(&user).await }).await?.done()?;
-    Ok(Age::Expired)
+    Ok(PasswordAgeOutcome::Expired)
 }

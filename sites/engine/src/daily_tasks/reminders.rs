@@ -3,22 +3,24 @@
 //! The list of a domain only shows by its dates which users may be due. Each of them is then looked up as on the Self-Service site: which
 //! policy serves them, whether a group excludes them, and what their profile lacks.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::passwords::age;
 use crate::ports::Ports;
-use crate::profiles::profile_store::{self, Registered, Stored};
-use crate::profiles::reset_ability::{Registrant, ResetProofs};
+use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
+use crate::profiles::reset_ability::{ResetProofs, UserRegistration};
 use crate::profiles::user_methods;
 use crate::users::DirectoryMatch;
 use crate::users::standing::{self, ServingPolicy};
 use crate::{notify, users};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{DistinguishedName, ListedUser, ObjectGuid, UserRef};
-use passquorum_domain::mail::{MailTemplate, QueuedMail};
+use passquorum_domain::email::{EmailTemplate, QueuedEmail};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::ReminderRule;
-use passquorum_domain::ports::{DirectoryError, DirectoryReason, Listing};
-use passquorum_domain::state::daily_task::{Call, DailyTask, Lack, TaskMail, TaskPlan, TaskRun};
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, UserFilter};
+use passquorum_domain::state::daily_task::{
+    DailyTask, ProfileGap, ProfileNoticeKind, TaskEmail, TaskPlan, TaskRun,
+};
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
 use passquorum_domain::types::time::Timestamp;
 
@@ -35,14 +37,14 @@ pub(super) struct ReminderCandidate {
 }
 
 /// The result of looking at one user.
-pub(super) enum Seen {
+pub(super) enum ReminderOutcome {
     /// The user is not due.
-    Nothing,
+    NotDue,
     /// The user is due, but has no mail address.
-    WithoutAddress,
+    NoAddress,
     /// The directory gave no usable answer about this user.
     Failed,
-    Due(TaskMail),
+    Due(TaskEmail),
 }
 
 fn rule(task: DailyTask, policy: &ManagementPolicy) -> Option<&ReminderRule> {
@@ -61,11 +63,11 @@ pub(super) async fn due(
     task: DailyTask,
     connection: ConnectionId,
     run: &TaskRun,
-) -> Result<Vec<ReminderCandidate>, Failure> {
+) -> Result<Vec<ReminderCandidate>, AppError> {
     let config = ports.current_config().await?;
     let directory = ports.directories.open(connection).await?;
     let expiry = matches!(task, DailyTask::PasswordExpiry(_));
-    let mut pages = directory.list(&Listing { expiry, ..Listing::default() }).await?;
+    let mut pages = directory.list(&UserFilter { expiry, ..UserFilter::default() }).await?;
     let mut people = Vec::new();
     while let Some(page) = pages.next().await? {
         for ListedUser { user, created, password_expires, password_set, .. } in page {
@@ -97,7 +99,7 @@ fn may_be_due(config: &RealmConfig, task: DailyTask, plan: &TaskPlan, at: Timest
     config.policies.iter().any(|policy| {
         let Some(rule) = rule(task, policy) else { return false };
         match (task, plan.rounds.get(&policy.id)) {
-            (DailyTask::Registration(_), Some(round)) => [Lack::Profile, Lack::Update]
+            (DailyTask::Registration(_), Some(round)) => [ProfileGap::Missing, ProfileGap::Outdated]
                 .into_iter()
                 .any(|lack| plan.call(rule, round.invites_at(lack, at)).is_some()),
             (DailyTask::PasswordExpiry(_), _) => plan.reminds_of(rule, at),
@@ -113,43 +115,43 @@ pub(super) async fn look_at(
     connection: ConnectionId,
     plan: &TaskPlan,
     person: &ReminderCandidate,
-) -> Result<Seen, Failure> {
+) -> Result<ReminderOutcome, AppError> {
     match judged(ports, task, connection, plan, person).await {
         Ok(seen) => Ok(seen),
-        Err(Stopped::ThisUser(error)) => {
+        Err(ReminderError::User(error)) => {
             tracing::warn!(user = %person.guid, %error, "cannot check whether a user needs a reminder");
-            Ok(Seen::Failed)
+            Ok(ReminderOutcome::Failed)
         }
-        Err(Stopped::Everyone(failure)) => Err(failure),
+        Err(ReminderError::Fatal(failure)) => Err(failure),
     }
 }
 
 /// Why a user could not be checked.
-enum Stopped {
+enum ReminderError {
     /// Only this user is affected.
-    ThisUser(DirectoryError),
+    User(DirectoryError),
     /// Every other user would fail in the same way now.
-    Everyone(Failure),
+    Fatal(AppError),
 }
 
-impl From<DirectoryError> for Stopped {
+impl From<DirectoryError> for ReminderError {
     fn from(error: DirectoryError) -> Self {
         match error.reason {
-            DirectoryReason::AccessDenied
-            | DirectoryReason::Ambiguous
-            | DirectoryReason::ForeignValue
-            | DirectoryReason::NotFound
-            | DirectoryReason::Refused
-            | DirectoryReason::SizeLimit
-            | DirectoryReason::TooLarge => Self::ThisUser(error),
-            _ => Self::Everyone(error.into()),
+            DirectoryErrorKind::AccessDenied
+            | DirectoryErrorKind::Ambiguous
+            | DirectoryErrorKind::ForeignValue
+            | DirectoryErrorKind::NotFound
+            | DirectoryErrorKind::Refused
+            | DirectoryErrorKind::SizeLimit
+            | DirectoryErrorKind::TooLarge => Self::User(error),
+            _ => Self::Fatal(error.into()),
         }
     }
 }
 
-impl From<Failure> for Stopped {
-    fn from(failure: Failure) -> Self {
-        Self::Everyone(failure)
+impl From<AppError> for ReminderError {
+    fn from(failure: AppError) -> Self {
+        Self::Fatal(failure)
     }
 }
 
@@ -159,11 +161,13 @@ async fn judged(
     connection: ConnectionId,
     plan: &TaskPlan,
     person: &ReminderCandidate,
-) -> Result<Seen, Stopped> {
-    let Some(config) = ports.local_config() else { return Ok(Seen::Nothing) };
-    let Some(settings) = &config.general.mail else { return Ok(Seen::Nothing) };
+) -> Result<ReminderOutcome, ReminderError> {
+    let Some(config) = ports.local_config() else { return Ok(ReminderOutcome::NotDue) };
+    let Some(settings) = &config.general.mail else { return Ok(ReminderOutcome::NotDue) };
     let user = UserRef { connection, guid: person.guid, dc: String::new() };
-    let Some(matches) = users::matches_of(ports, &config, &user).await? else { return Ok(Seen::Nothing) };
+    let Some(matches) = users::matches_of(ports, &config, &user).await? else {
+        return Ok(ReminderOutcome::NotDue);
+    };
     let assessment = standing::assess(&config, &matches).await?;
     // A password expires also for a user who cannot register.
     let serving = if matches!(task, DailyTask::PasswordExpiry(_)) {
@@ -171,16 +175,16 @@ async fn judged(
     } else {
         assessment.serving()?
     };
-    let Some(ServingPolicy { policy, matched, .. }) = serving else { return Ok(Seen::Nothing) };
+    let Some(ServingPolicy { policy, matched, .. }) = serving else { return Ok(ReminderOutcome::NotDue) };
     let record = &matched.record;
     let status = matched.record.status;
     // A user whom the policy serves through another connection is handled in that connection's run.
     if record.user.connection != connection || status.disabled || status.expired {
-        return Ok(Seen::Nothing);
+        return Ok(ReminderOutcome::NotDue);
     }
-    let Some(rule) = rule(task, policy) else { return Ok(Seen::Nothing) };
+    let Some(rule) = rule(task, policy) else { return Ok(ReminderOutcome::NotDue) };
     if is_left_out(rule, matched).await? {
-        return Ok(Seen::Nothing);
+        return Ok(ReminderOutcome::NotDue);
     }
     let by_policy = if person.can_age { age::ends(ports, &config, matched).await?.enforced } else { None };
     let by_policy = match by_policy {
@@ -190,7 +194,7 @@ async fn judged(
     let ends = person.at.min(by_policy.unwrap_or(NEVER));
     let template = match task {
         DailyTask::PasswordExpiry(_) if ends > ports.now() && plan.reminds_of(rule, ends) => {
-            Some(MailTemplate::PasswordExpiry)
+            Some(EmailTemplate::PasswordExpiry)
         }
         DailyTask::Registration(_) => called(ports, plan, policy, rule, matched, person).await?,
         DailyTask::PasswordExpiry(_)
@@ -199,19 +203,19 @@ async fn judged(
         | DailyTask::PasswordAge(_)
         | DailyTask::Reports => None,
     };
-    let Some(template) = template else { return Ok(Seen::Nothing) };
+    let Some(template) = template else { return Ok(ReminderOutcome::NotDue) };
     if !notify::wants_reminders(ports, policy, person.subject) {
-        return Ok(Seen::Nothing);
+        return Ok(ReminderOutcome::NotDue);
     }
-    let Some(to) = notify::address(record) else { return Ok(Seen::WithoutAddress) };
-    let expires = (template == MailTemplate::PasswordExpiry).then_some(ends);
+    let Some(to) = notify::address(record) else { return Ok(ReminderOutcome::NoAddress) };
+    let expires = (template == EmailTemplate::PasswordExpiry).then_some(ends);
     let id = task.mail(plan.number, person.subject);
     let language = notify::preferred_language(matched).await?;
     let recipient = notify::EmailRecipient { record, address: to, language: language.as_ref() };
     let content = notify::reminder(ports, settings, recipient, id, template, expires)?;
-    let latest = ports.now().plus(QueuedMail::LONGEST);
+    let latest = ports.now().plus(QueuedEmail::MAX_LIFETIME);
     let not_after = expires.map_or(latest, |expires| expires.min(latest));
-    Ok(Seen::Due(TaskMail { subject: person.subject, content, not_after }))
+    Ok(ReminderOutcome::Due(TaskEmail { subject: person.subject, content, not_after }))
 }
 
 async fn is_left_out(rule: &ReminderRule, matched: &DirectoryMatch) -> Result<bool, DirectoryError> {
@@ -235,37 +239,40 @@ async fn called(
     rule: &ReminderRule,
     matched: &DirectoryMatch,
     person: &ReminderCandidate,
-) -> Result<Option<MailTemplate>, DirectoryError> {
+) -> Result<Option<EmailTemplate>, DirectoryError> {
     let Some(round) = plan.rounds.get(&policy.id) else { return Ok(None) };
     let user = &matched.record.user;
     let stored = profile_store::read(ports, &*matched.directory, user).await?;
     let state = ports.consensus.local();
     let subject = person.subject;
     let has_enough = user_methods::are_enough(policy, &state, subject, stored.has_private_address());
-    let has_answers = matches!(&stored, Stored::Profile(registered) if registered.has_questions());
-    let user = Registrant { subject, is_registered: has_answers || has_enough, has_answers };
+    let has_answers = matches!(&stored, StoredProfile::Profile(registered) if registered.has_questions());
+    let user = UserRegistration { subject, is_registered: has_answers || has_enough, has_answers };
     let can_reset =
         state.config().is_none_or(|config| ResetProofs::of(config, policy).are_passed_by(&state, user));
     let lack = match stored {
-        _ if !can_reset => Lack::Profile,
+        _ if !can_reset => ProfileGap::Missing,
         _ if has_enough => return Ok(None),
-        Stored::Profile(Registered { profile, made_under })
+        StoredProfile::Profile(RegisteredProfile { profile, made_under })
             if has_answers && user_methods::answers_count(policy, &state, subject) =>
         {
             if policy.qa.is_satisfied_by(&profile, made_under) {
                 return Ok(None);
             }
-            Lack::Update
+            ProfileGap::Outdated
         }
-        Stored::Profile(_) | Stored::Nothing | Stored::Rewritten(_) | Stored::Foreign => Lack::Profile,
+        StoredProfile::Profile(_)
+        | StoredProfile::Empty
+        | StoredProfile::Rewritten(_)
+        | StoredProfile::Foreign => ProfileGap::Missing,
     };
     // A change of the list of methods invites again.
-    let since = if policy.methods.is_some() { Lack::Update } else { lack };
+    let since = if policy.methods.is_some() { ProfileGap::Outdated } else { lack };
     let call = plan.call(rule, round.invites_at(since, person.at));
     Ok(call.map(|call| match (lack, call) {
-        (Lack::Profile, Call::Invitation) => MailTemplate::RegistrationInvitation,
-        (Lack::Profile, Call::Reminder) => MailTemplate::RegistrationReminder,
-        (Lack::Update, Call::Invitation) => MailTemplate::UpdateInvitation,
-        (Lack::Update, Call::Reminder) => MailTemplate::UpdateReminder,
+        (ProfileGap::Missing, ProfileNoticeKind::Invitation) => EmailTemplate::RegistrationInvitation,
+        (ProfileGap::Missing, ProfileNoticeKind::Reminder) => EmailTemplate::RegistrationReminder,
+        (ProfileGap::Outdated, ProfileNoticeKind::Invitation) => EmailTemplate::UpdateInvitation,
+        (ProfileGap::Outdated, ProfileNoticeKind::Reminder) => EmailTemplate::UpdateReminder,
     }))
 }

@@ -1,6 +1,6 @@
 //! The daily count of users. The state gets numbers, and the history gets the census.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::methods::credentials;
 use crate::ports::Ports;
 use crate::profiles::user_count::{self, PolicyCount, UserCount};
@@ -9,7 +9,7 @@ use passquorum_domain::config::DomainConnection;
 use passquorum_domain::state::daily_task::{PolicyStatistics, UserStatistics};
 use passquorum_domain::types::feature_level::FeatureLevel;
 
-pub(super) async fn count(ports: &Ports) -> Result<UserStatistics, Failure> {
+pub(super) async fn count(ports: &Ports) -> Result<UserStatistics, AppError> {
     let config = ports.current_config().await?;
     let (UserCount { users, unserved, policies, left_out, .. }, census) =
         user_count::with_users(ports, &config).await?;

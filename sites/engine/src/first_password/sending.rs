@@ -1,29 +1,29 @@
 //! Sends a link for a first password, by email or as a text message.
 
-use super::{CODE, LinkCode, NewAccount, PATH};
+use super::{CODE_FIELD, LINK_PATH, LinkCode, NewAccount};
 use crate::app::App;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::Key;
-use crate::methods::exchanges::Exchanges;
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::MessageKey;
+use crate::methods::exchanges::ExchangeRunner;
 use crate::methods::{TextMessage, passcodes, send_text};
 use crate::notify::{self, EmailDraft};
 use crate::ports::Ports;
 use crate::users::{self, UserMatch};
-use passquorum_domain::authentication::mail_code::SealedMail;
+use passquorum_domain::authentication::email_code::SealedEmail;
 use passquorum_domain::authentication::passcode::{LinkTerms, NewLink};
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::config::factors::{self, Provider};
+use passquorum_domain::config::factors::{self, MessageProvider};
 use passquorum_domain::directory::{LoginName, UserRef};
-use passquorum_domain::mail::{MailAddress, MailTemplate, Parameter};
+use passquorum_domain::email::{EmailAddress, EmailParameter, EmailTemplate};
 use passquorum_domain::policy::first_password::FirstPasswordSettings;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::ids::{ExchangeId, KeyedHash, MailId, RequestId};
+use passquorum_domain::types::ids::{EmailId, ExchangeId, KeyedHash, RequestId};
 use passquorum_domain::types::language::Language;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
 use passquorum_factors::phone::PhoneNumber;
@@ -31,23 +31,23 @@ use serde::Serialize;
 use zeroize::Zeroizing;
 
 /// The fields with the address and the first day.
-pub const TO: &str = "to";
-pub const VALID_FROM: &str = "valid_from";
+pub const RECIPIENT_FIELD: &str = "to";
+pub const VALID_FROM_FIELD: &str = "valid_from";
 
-enum Destination {
-    Email(MailAddress),
-    Phone(Box<Provider>, PhoneNumber),
+enum LinkDestination {
+    Email(EmailAddress),
+    Phone(Box<MessageProvider>, PhoneNumber),
 }
 
 /// Where a link goes, and from when it works.
-pub struct LinkOrder {
-    to: Destination,
+pub struct LinkOptions {
+    to: LinkDestination,
     /// None for at once.
     day: Option<Date>,
     language: Option<Language>,
 }
 
-impl LinkOrder {
+impl LinkOptions {
     /// Reads what the sender has typed. Returns none if that has problems.
     pub fn read(
         config: &RealmConfig,
@@ -55,29 +55,31 @@ impl LinkOrder {
         to: &str,
         day: Option<&str>,
         language: Option<Language>,
-        problems: &mut Problems,
+        problems: &mut FieldErrors,
     ) -> Option<Self> {
         let provider = settings.provider.as_ref().and_then(|name| config.general.factors.provider(name));
         let to = match (to.trim(), provider) {
-            (to, _) if to.contains('@') && config.general.mail.is_none() => Err(Key("link-no-mail-server")),
-            (to, _) if to.contains('@') => {
-                to.parse().map(Destination::Email).map_err(|_| Key("link-not-an-email"))
+            (to, _) if to.contains('@') && config.general.mail.is_none() => {
+                Err(MessageKey("link-no-mail-server"))
             }
-            (_, None) => Err(Key("link-not-an-email")),
+            (to, _) if to.contains('@') => {
+                to.parse().map(LinkDestination::Email).map_err(|_| MessageKey("link-not-an-email"))
+            }
+            (_, None) => Err(MessageKey("link-not-an-email")),
             (to, Some(provider)) => PhoneNumber::for_provider(to, provider)
-                .map(|number| Destination::Phone(Box::new(provider.clone()), number))
-                .map_err(|_| Key("link-not-a-number")),
+                .map(|number| LinkDestination::Phone(Box::new(provider.clone()), number))
+                .map_err(|_| MessageKey("link-not-a-number")),
         };
         let day = day.filter(|day| !day.trim().is_empty()).map(|day| Date::try_from(day.to_owned()));
-        let to = problems.take(TO, to);
-        let day = problems.take(VALID_FROM, day.transpose().map_err(|_| Key("link-not-a-date")));
+        let to = problems.take(RECIPIENT_FIELD, to);
+        let day = problems.take(VALID_FROM_FIELD, day.transpose().map_err(|_| MessageKey("link-not-a-date")));
         Some(Self { to: to?, day: day?, language })
     }
 
     fn address(&self) -> String {
         match &self.to {
-            Destination::Email(address) => address.to_string(),
-            Destination::Phone(_, number) => number.canonical(),
+            LinkDestination::Email(address) => address.to_string(),
+            LinkDestination::Phone(_, number) => number.canonical(),
         }
     }
 }
@@ -99,11 +101,11 @@ pub struct SentLink {
 }
 
 /// The user with this name, and the settings of their policy. For programs, which have seen no page of the user.
-pub async fn find(ports: &Ports, name: &LoginName) -> Result<(UserRef, FirstPasswordSettings), Failure> {
+pub async fn find(ports: &Ports, name: &LoginName) -> Result<(UserRef, FirstPasswordSettings), AppError> {
     let state = ports.current().await?;
     let UserMatch::One(matches) = users::find(ports, state.config().ok_or(Rejection::NoRealm)?, name).await?
     else {
-        return Err(Failure::new(ErrorCode::NotFound)
+        return Err(AppError::new(ErrorCode::NotFound)
             .saying("No single user has this name. Use DOMAIN\\name or the user principal name."));
     };
     let account = NewAccount::of(ports, &state, &matches.first.record.user).await?.map_err(forbidden)?;
@@ -114,8 +116,8 @@ pub async fn send(
     app: &App,
     sender: LinkSender,
     user: &UserRef,
-    order: LinkOrder,
-) -> Result<SentLink, Failure> {
+    order: LinkOptions,
+) -> Result<SentLink, AppError> {
     let ports = &app.ports;
     let state = app.ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
@@ -126,32 +128,35 @@ pub async fn send(
 
     // A repeated request gets the same link, and the same ids for its mail or message.
     let named = ("passquorum link", sender.request, subject, order.address(), order.day);
-    let named = serde_json::to_vec(&named).map_err(Failure::internal)?;
-    let drawn = Zeroizing::new(ports.vault.keyed_hash(Purpose::Passcode, &named)?.0);
+    let named = serde_json::to_vec(&named).map_err(AppError::internal)?;
+    let drawn = Zeroizing::new(ports.vault.keyed_hash(KeyPurpose::Passcode, &named)?.0);
     let code = LinkCode(user.guid, Zeroizing::new(drawn.first_chunk().copied().unwrap_or_default()));
     let id = uuid::Builder::from_random_bytes(drawn.last_chunk().copied().unwrap_or_default()).into_uuid();
     let node = state.instance(ports.consensus.node()).map(|node| node.site_url.clone());
     let site = policy.first_password.address.as_ref().map(ToString::to_string).or(node).unwrap_or_default();
-    let link = Zeroizing::new(format!("{}{PATH}?{CODE}={}", site.trim_end_matches('/'), *code.text()));
+    let link =
+        Zeroizing::new(format!("{}{LINK_PATH}?{CODE_FIELD}={}", site.trim_end_matches('/'), *code.text()));
 
     let mail = match (&order.to, &config.general.mail) {
-        (Destination::Email(to), Some(settings)) => {
+        (LinkDestination::Email(to), Some(settings)) => {
             let values = notify::about(ports, record, "")
-                .with(Parameter::Link, &link)
-                .with_time(Parameter::ValidFrom, from)
-                .with_time(Parameter::Expires, until);
+                .with(EmailParameter::Link, &link)
+                .with_time(EmailParameter::ValidFrom, from)
+                .with_time(EmailParameter::Expires, until);
             let draft = EmailDraft {
-                template: MailTemplate::FirstPassword,
+                template: EmailTemplate::FirstPassword,
                 language: order.language.as_ref(),
                 values: &values,
             };
-            Some(SealedMail {
-                id: MailId(id),
-                content: notify::written_as(MailId(id), ports, settings, to.clone(), draft)?,
+            Some(SealedEmail {
+                id: EmailId(id),
+                content: notify::written_as(EmailId(id), ports, settings, to.clone(), draft)?,
             })
         }
-        (Destination::Email(_), None) => return Err(Failure::bad_input(Key("link-no-mail-server"))),
-        (Destination::Phone(..), _) => None,
+        (LinkDestination::Email(_), None) => {
+            return Err(AppError::bad_input(MessageKey("link-no-mail-server")));
+        }
+        (LinkDestination::Phone(..), _) => None,
     };
     let secret = code.hash(ports)?;
     let terms = LinkTerms { connection: record.user.connection, from };
@@ -159,13 +164,13 @@ pub async fn send(
     let note = format!("to {} for {}", order.address(), sender.note);
     let (valid_from, valid_until) = store(ports, &sender, new, &note).await?;
 
-    if let Destination::Phone(provider, number) = &order.to {
-        let message = Key("link-message")
+    if let LinkDestination::Phone(provider, number) = &order.to {
+        let message = MessageKey("link-message")
             .with("organisation", config.general.organisation.clone())
             .with("from", from)
-            .with("link", factors::Parameter::Code.written().to_owned());
+            .with("link", factors::ProviderParameter::Code.written().to_owned());
         let message = TextMessage { secret: link, message, texts: app.texts_in(order.language.as_ref()) };
-        let exchanges = Exchanges { ports, subject, actor: sender.actor.clone(), note, until };
+        let exchanges = ExchangeRunner { ports, subject, actor: sender.actor.clone(), note, until };
         let sent = send_text(app, &exchanges, ExchangeId(id), provider, number, message).await;
         withdraw_unsent(ports, &sender, subject, sent).await?;
     }
@@ -177,10 +182,10 @@ fn validity(
     account: &NewAccount<'_>,
     day: Option<Date>,
     now: Timestamp,
-) -> Result<(Timestamp, Timestamp), Failure> {
+) -> Result<(Timestamp, Timestamp), AppError> {
     let from = day.map_or(now, |day| config.general.daily_tasks.start_of(day).max(now));
     if from >= account.new_until {
-        return Err(Failure::bad_input(Key("link-too-late").with("until", account.new_until)));
+        return Err(AppError::bad_input(MessageKey("link-too-late").with("until", account.new_until)));
     }
     Ok((from, from.plus(Span::days(account.policy.first_password.valid_days.into())).min(account.new_until)))
 }
@@ -191,16 +196,16 @@ async fn store(
     sender: &LinkSender,
     new: NewLink,
     note: &str,
-) -> Result<(Timestamp, Timestamp), Failure> {
+) -> Result<(Timestamp, Timestamp), AppError> {
     let subject = new.subject;
     let secret = new.secret;
     let issue = Action::IssueFirstPasswordLink(Box::new(new));
     ports.commit_as(sender.request, sender.actor.clone(), issue, Some(ports.seal_detail(note)?)).await?;
     let state =
-        ports.current().await.map_err(|failure| Failure::new(ErrorCode::UnknownOutcome).because(failure))?;
+        ports.current().await.map_err(|failure| AppError::new(ErrorCode::UnknownOutcome).because(failure))?;
     let held = state.passcode(subject, ports.now()).filter(|held| held.secret == secret);
     held.and_then(|held| Some((held.link?.from, held.until)))
-        .ok_or_else(|| Failure::new(ErrorCode::TicketUsed))
+        .ok_or_else(|| AppError::new(ErrorCode::TicketUsed))
 }
 
 /// The sender reads that the message failed, so a message that arrives all the same must not work.
@@ -208,14 +213,14 @@ async fn withdraw_unsent(
     ports: &Ports,
     sender: &LinkSender,
     subject: KeyedHash,
-    sent: Result<(), Failure>,
-) -> Result<(), Failure> {
+    sent: Result<(), AppError>,
+) -> Result<(), AppError> {
     if sent.as_ref().is_err_and(|failure| failure.code == ErrorCode::ServiceFailed) {
         passcodes::withdraw(ports, &sender.actor, subject, &sender.note).await?;
     }
     sent
 }
 
-fn forbidden(why: Key) -> Failure {
-    Failure::new(ErrorCode::Forbidden).saying(why)
+fn forbidden(why: MessageKey) -> AppError {
+    AppError::new(ErrorCode::Forbidden).saying(why)
 }

@@ -7,22 +7,26 @@
 mod operator_sign_in;
 
 pub use super::person_json::{OutcomeJson, PersonJson};
-pub use operator_sign_in::{FactorRequest, FactorTurn, SignIn, SignedIn, pass_factor, sign_in};
+pub use operator_sign_in::{
+    FactorRequest, SessionResponse, SignInRequest, SignInResponse, pass_factor, sign_in,
+};
 
 use super::lookup::NOT_SERVED;
 use super::operator::OperatorContext;
 use super::outcome::HelpdeskOutcome;
-use super::{another_way, by_method, passcode, prepared_task, verify, workflow};
+use super::{
+    factor_verification, manual_verification, passcode, prepared_task, question_verification, workflow,
+};
 use crate::app::App;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::first_password::sending::{TO, VALID_FROM};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::first_password::sending::{RECIPIENT_FIELD, VALID_FROM_FIELD};
 use crate::locale::Texts;
-use crate::offline::{CHALLENGE, COMPUTER};
+use crate::offline::{CHALLENGE_FIELD, COMPUTER_FIELD};
 use crate::self_service::refusal::ApiRefusal;
 use crate::staff::sign_in::lacks_helpdesk_factor;
-use crate::visitor::session::{KeptRun, OperatorSession, SealedCookie};
-use crate::visitor::{Form, Visitor};
+use crate::visitor::session::{OperatorSession, SealedCookie, SealedRun};
+use crate::visitor::{FormData, Visitor};
 use operator_sign_in::needs_second_factor;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
@@ -35,7 +39,7 @@ use std::sync::Arc;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct SignOut {
+pub struct SignOutRequest {
     session: String,
 }
 
@@ -53,7 +57,7 @@ pub struct SearchRequest {
 /// The user whom the operator saw.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Seen {
+struct PersonRef {
     name: String,
     guid: String,
     #[serde(default)]
@@ -65,16 +69,16 @@ struct Seen {
 #[serde(deny_unknown_fields)]
 pub struct PersonRequest {
     session: String,
-    person: Seen,
+    person: PersonRef,
 }
 
 /// One step in the verification of a caller: their answers, whether they knew the answers that the operator saw, the choice of a
 /// method, a page of that method, or the reason for another way.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct CallerSaid {
+pub struct VerifyCallerRequest {
     session: String,
-    person: Seen,
+    person: PersonRef,
     #[serde(default)]
     day: Option<u64>,
     #[serde(default)]
@@ -96,29 +100,29 @@ pub struct CallerSaid {
 #[serde(deny_unknown_fields)]
 pub struct TaskRequest {
     session: String,
-    person: Seen,
+    person: PersonRef,
     pub task: HelpdeskTask,
     #[serde(default)]
-    fields: Fields,
+    fields: TaskFields,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Workflow {
+pub struct WorkflowRequest {
     session: String,
-    person: Seen,
+    person: PersonRef,
     pub workflow: WorkflowId,
     /// The values of the form that the workflow begins with, by field name.
     #[serde(default)]
     first: BTreeMap<String, String>,
     #[serde(default)]
-    fields: Fields,
+    fields: TaskFields,
 }
 
 /// The input of tasks. Missing values are those that the pages preselect.
 #[derive(Default, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-struct Fields {
+struct TaskFields {
     /// The new password. Without it one is generated.
     new: Option<String>,
     must_change: Option<bool>,
@@ -131,32 +135,32 @@ struct Fields {
     valid_from: Option<String>,
 }
 
-impl Fields {
+impl TaskFields {
     /// Adds these values to the form.
-    fn onto(self, form: Form) -> Form {
+    fn onto(self, form: FormData) -> FormData {
         let Self { new, must_change, computer, challenge, length, hours, credential, to, valid_from } = self;
         let how = if new.is_some() { "typed" } else { "made" };
         let must_change = must_change.unwrap_or(true).then(|| "on".to_owned());
-        let length = length.unwrap_or(PasscodeText::USUAL);
+        let length = length.unwrap_or(PasscodeText::DEFAULT_LENGTH);
         form.with("how", Some(how.to_owned()))
             // A program need not type the password twice.
             .with("confirm", new.clone())
             .with("new", new)
             .with("must-change", must_change)
-            .with(COMPUTER, computer)
-            .with(CHALLENGE, challenge)
+            .with(COMPUTER_FIELD, computer)
+            .with(CHALLENGE_FIELD, challenge)
             .with("length", Some(length.to_string()))
             .with("hours", hours.map(|hours| hours.to_string()))
-            .with(TO, to)
-            .with(VALID_FROM, valid_from)
+            .with(RECIPIENT_FIELD, to)
+            .with(VALID_FROM_FIELD, valid_from)
             .with("credential", credential.map(|id| id.to_string()))
     }
 }
 
-pub async fn sign_out(app: &App, visitor: &Visitor, over: SignOut) -> Result<(), ApiRefusal> {
+pub async fn sign_out(app: &App, visitor: &Visitor, over: SignOutRequest) -> Result<(), ApiRefusal> {
     let context = context(app, visitor, &over.session, None).await?;
     let ended = if app.ports.consensus.local().level() < FeatureLevel::SEVENTH {
-        Err(Failure::new(ErrorCode::UpgradeUnfinished))
+        Err(AppError::new(ErrorCode::UpgradeUnfinished))
     } else {
         context.staff.end(&app.ports, &over.session, "signed out").await
     };
@@ -168,12 +172,12 @@ pub async fn find(app: &App, visitor: &Visitor, asked: SearchRequest) -> Result<
     let SearchRequest { session, name, proof } = asked;
     let context = context(app, visitor, &session, proof).await?;
     let texts = &context.texts;
-    let form = Form::from(vec![("name".to_owned(), name)]);
+    let form = FormData::from(vec![("name".to_owned(), name)]);
     match context.search(&form).await.map_err(|failure| refusal(&context, &failure))? {
         Ok(user) => Ok(PersonJson::of(&context, &user)),
-        Err(NOT_SERVED) => Err(refusal(&context, &Failure::new(ErrorCode::NotFound).saying(NOT_SERVED))),
+        Err(NOT_SERVED) => Err(refusal(&context, &AppError::new(ErrorCode::NotFound).saying(NOT_SERVED))),
         Err(why) => {
-            let mut problems = Problems::default();
+            let mut problems = FieldErrors::default();
             problems.add("name", why);
             Err(ApiRefusal::to_mend(ErrorCode::BadInput, &problems, texts))
         }
@@ -187,8 +191,8 @@ pub async fn show_answers(
     asked: PersonRequest,
 ) -> Result<OutcomeJson, ApiRefusal> {
     let PersonRequest { session, person } = asked;
-    let (context, form) = about(app, visitor, &session, person, Form::default()).await?;
-    outcome_json(&context, verify::show_answers(&context, &form).await)
+    let (context, form) = about(app, visitor, &session, person, FormData::default()).await?;
+    outcome_json(&context, question_verification::show_answers(&context, &form).await)
 }
 
 pub async fn withdraw_passcode(
@@ -196,21 +200,25 @@ pub async fn withdraw_passcode(
     visitor: &Visitor,
     asked: PersonRequest,
 ) -> Result<OutcomeJson, ApiRefusal> {
-    let (context, form) = about(app, visitor, &asked.session, asked.person, Form::default()).await?;
+    let (context, form) = about(app, visitor, &asked.session, asked.person, FormData::default()).await?;
     outcome_json(&context, passcode::withdraw(&context, &form).await)
 }
 
 /// Checks what a caller said.
-pub async fn verify(app: &App, visitor: &Visitor, said: CallerSaid) -> Result<OutcomeJson, ApiRefusal> {
-    let CallerSaid { session, person, day, answers, knows, method, run, fields, reason } = said;
-    let form = Form::from(answers.into_iter().chain(fields).collect::<Vec<_>>())
-        .with(by_method::METHOD, method)
-        .with(by_method::RUN, run)
-        .with(another_way::REASON, reason)
+pub async fn verify(
+    app: &App,
+    visitor: &Visitor,
+    said: VerifyCallerRequest,
+) -> Result<OutcomeJson, ApiRefusal> {
+    let VerifyCallerRequest { session, person, day, answers, knows, method, run, fields, reason } = said;
+    let form = FormData::from(answers.into_iter().chain(fields).collect::<Vec<_>>())
+        .with(factor_verification::METHOD_FIELD, method)
+        .with(factor_verification::RUN_FIELD, run)
+        .with(manual_verification::REASON_FIELD, reason)
         .with("day", day.map(|day| day.to_string()))
         .with("knows", knows.map(|knows| if knows { "yes" } else { "no" }.to_owned()));
     let (context, form) = about(app, visitor, &session, person, form).await?;
-    outcome_json(&context, verify::verify(&context, &form).await)
+    outcome_json(&context, question_verification::verify(&context, &form).await)
 }
 
 /// Does a task. A repeated request with the same `once` does not do it again.
@@ -222,7 +230,8 @@ pub async fn act(
 ) -> Result<OutcomeJson, ApiRefusal> {
     let TaskRequest { session, person, task, fields } = task;
     let (context, form) =
-        about(app, visitor, &session, person, fields.onto(Form::default()).with("once", Some(once))).await?;
+        about(app, visitor, &session, person, fields.onto(FormData::default()).with("once", Some(once)))
+            .await?;
     outcome_json(&context, prepared_task::act(&context, &form, task).await)
 }
 
@@ -230,11 +239,11 @@ pub async fn act(
 pub async fn run(
     app: &App,
     visitor: &Visitor,
-    asked: Workflow,
+    asked: WorkflowRequest,
     once: String,
 ) -> Result<OutcomeJson, ApiRefusal> {
-    let Workflow { session, person, workflow, first, fields } = asked;
-    let form = fields.onto(Form::from(first.into_iter().collect::<Vec<_>>()));
+    let WorkflowRequest { session, person, workflow, first, fields } = asked;
+    let form = fields.onto(FormData::from(first.into_iter().collect::<Vec<_>>()));
     let form = form.with("once", Some(once)).with("workflow", Some(workflow.to_string()));
     let (context, form) = about(app, visitor, &session, person, form).await?;
     outcome_json(&context, workflow::run(&context, &Arc::new(form)).await)
@@ -249,10 +258,10 @@ async fn context(
 ) -> Result<OperatorContext, ApiRefusal> {
     let ports = &app.ports;
     let refused =
-        |failure: Failure| ApiRefusal::of(&failure, visitor.request(), &Texts::english(), ports.now());
+        |failure: AppError| ApiRefusal::of(&failure, visitor.request(), &Texts::english(), ports.now());
     let over = || {
         let why = "The session has ended or belongs to another token. Sign in again.";
-        refused(Failure::new(ErrorCode::SessionExpired).saying(why))
+        refused(AppError::new(ErrorCode::SessionExpired).saying(why))
     };
     let OperatorSession { staff, language } =
         SealedCookie::Operator.open(ports, visitor.browser(), session).ok_or_else(over)?;
@@ -273,9 +282,9 @@ async fn about(
     app: &App,
     visitor: &Visitor,
     session: &str,
-    Seen { name, guid, proof }: Seen,
-    form: Form,
-) -> Result<(OperatorContext, Form), ApiRefusal> {
+    PersonRef { name, guid, proof }: PersonRef,
+    form: FormData,
+) -> Result<(OperatorContext, FormData), ApiRefusal> {
     Ok((context(app, visitor, session, proof).await?, form.with("name", Some(name)).with("guid", Some(guid))))
 }
 
@@ -283,13 +292,13 @@ fn outcome_json(context: &OperatorContext, outcome: HelpdeskOutcome) -> Result<O
     let (user, said) = outcome.map_err(|failure| refusal(context, &failure))?;
     match said.code {
         Some(code) if !said.problems.is_empty() => {
-            let run = said.asking.map(|asking| KeptRun(asking.run));
+            let run = said.asking.map(|asking| SealedRun(asking.run));
             Err(ApiRefusal { run, ..ApiRefusal::to_mend(code, &said.problems, &context.texts) })
         }
         _ => Ok(OutcomeJson::of(context, &user, said)),
     }
 }
 
-fn refusal(context: &OperatorContext, failure: &Failure) -> ApiRefusal {
+fn refusal(context: &OperatorContext, failure: &AppError) -> ApiRefusal {
     ApiRefusal::of(failure, context.visitor.request(), &context.texts, context.app.ports.now())
 }

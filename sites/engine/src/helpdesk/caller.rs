@@ -4,45 +4,45 @@
 //! others; no operator sees the answers of users who may use the Admin or the Helpdesk site.
 
 use super::operator::OperatorContext;
-use crate::failure::Failure;
-use crate::locale::{Key, Texts};
-use crate::profiles::kept_answers;
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts};
+use crate::profiles::stored_answers;
 use crate::visitor::session::SealedCookie;
-use passquorum_domain::authentication::secret::Answer;
+use passquorum_domain::authentication::secret::SecurityAnswer;
 use passquorum_domain::directory::ObjectGuid;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::{CallerCheck, CallerVerification, HelpdeskPolicy};
 use passquorum_domain::policy::qa::{QaProfile, QuestionOrigin};
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 /// How long the same questions are asked.
-pub const DRAW: Span = Span::hours(24);
+pub const QUESTION_ROTATION_INTERVAL: Span = Span::hours(24);
 
 /// Whether the caller has to be verified.
-pub enum Caller {
+pub enum CallerStatus {
     /// The policy leaves that to the operator.
-    AsTheOperatorJudges,
+    VerificationNotRequired,
     /// Verified by this operator, until this time.
     Verified(Timestamp),
     /// To be verified with these questions.
-    ToVerify(Sheet),
+    Unverified(CallerChallenge),
     /// The operator sees these questions with their answers, and says whether the caller knows them.
-    Shown(Vec<(String, Zeroizing<String>)>),
+    AnswersRevealed(Vec<(String, Zeroizing<String>)>),
     /// The policy demands a verification, but it asks no questions, or the profile has too few.
     NoQuestions,
 }
 
-impl Caller {
+impl CallerStatus {
     /// Whether the operator may do tasks.
     pub fn may_be_helped(&self) -> bool {
         match self {
-            Self::AsTheOperatorJudges | Self::Verified(_) => true,
-            Self::ToVerify(_) | Self::Shown(_) | Self::NoQuestions => false,
+            Self::VerificationNotRequired | Self::Verified(_) => true,
+            Self::Unverified(_) | Self::AnswersRevealed(_) | Self::NoQuestions => false,
         }
     }
 }
@@ -59,7 +59,7 @@ pub enum VerificationMethod {
 
 /// An operator and the user whom they help, under one policy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Pair {
+pub struct OperatorCallerPair {
     pub operator: KeyedHash,
     pub person: KeyedHash,
     pub policy: PolicyId,
@@ -67,15 +67,15 @@ pub struct Pair {
 
 /// Proof that an operator has verified a caller.
 #[derive(Serialize, Deserialize)]
-pub struct Verified {
-    pub pair: Pair,
+pub struct VerificationProof {
+    pub pair: OperatorCallerPair,
     pub by: CallerVerification,
     pub at: Timestamp,
     #[serde(default)]
     pub way: VerificationMethod,
 }
 
-impl Verified {
+impl VerificationProof {
     /// Whether it still meets the present settings of the policy.
     fn suffices(
         &self,
@@ -106,7 +106,7 @@ pub fn allows_another_way(helpdesk: &HelpdeskPolicy, is_privileged: bool) -> boo
 }
 
 /// The questions for one caller on one day.
-pub struct Sheet {
+pub struct CallerChallenge {
     /// The day on which these questions were chosen. The form sends it back.
     pub day: u64,
     pub settings: CallerVerification,
@@ -121,7 +121,7 @@ pub struct CallerQuestion {
     /// The requested characters of the answer, counted from 1. Empty for the whole answer.
     pub characters: Vec<usize>,
     /// The answer in clear, if characters of it are compared or the operator sees it.
-    pub kept: Option<Answer>,
+    pub kept: Option<SecurityAnswer>,
 }
 
 #[derive(Clone)]
@@ -131,7 +131,7 @@ pub struct CallerProfile {
     pub profile: QaProfile,
 }
 
-impl Sheet {
+impl CallerChallenge {
     /// Whether the operator is shown the answers.
     pub fn shows(&self) -> bool {
         self.settings.how == CallerCheck::OperatorSees
@@ -150,10 +150,10 @@ impl CallerQuestion {
         match numbers.split_last() {
             None => question,
             Some((only, [])) => {
-                texts.say(&Key("verify-one-character").with("number", only).with("question", question))
+                texts.say(&MessageKey("verify-one-character").with("number", only).with("question", question))
             }
             Some((last, rest)) => {
-                let message = Key("verify-these-characters").with("numbers", rest.join(", "));
+                let message = MessageKey("verify-these-characters").with("numbers", rest.join(", "));
                 texts.say(&message.with("last", last).with("question", question))
             }
         }
@@ -168,7 +168,7 @@ impl CallerQuestion {
 }
 
 /// The letters of an answer as a caller counts them: normalized, without spaces.
-pub fn letters(answer: &Answer) -> Zeroizing<String> {
+pub fn letters(answer: &SecurityAnswer) -> Zeroizing<String> {
     Zeroizing::new(answer.lowercased().chars().filter(|letter| *letter != ' ').collect())
 }
 
@@ -193,23 +193,25 @@ pub fn caller(
     subject: KeyedHash,
     is_privileged: bool,
     person: Option<CallerProfile>,
-) -> Result<Caller, Failure> {
+) -> Result<CallerStatus, AppError> {
     let ports = &context.app.ports;
-    let Some(settings) = settings(policy, is_privileged) else { return Ok(Caller::AsTheOperatorJudges) };
-    let held: Option<(Timestamp, Verified)> = context.brought(SealedCookie::Verified);
-    let pair = Pair { operator: context.staff.subject, person: subject, policy: policy.id };
-    let same = |(_, held): &(Timestamp, Verified)| {
+    let Some(settings) = settings(policy, is_privileged) else {
+        return Ok(CallerStatus::VerificationNotRequired);
+    };
+    let held: Option<(Timestamp, VerificationProof)> = context.brought(SealedCookie::VerifiedCaller);
+    let pair = OperatorCallerPair { operator: context.staff.subject, person: subject, policy: policy.id };
+    let same = |(_, held): &(Timestamp, VerificationProof)| {
         held.pair == pair && held.suffices(policy, settings, is_privileged, ports.now())
     };
     if let Some((until, _)) = held.filter(same) {
-        return Ok(Caller::Verified(until));
+        return Ok(CallerStatus::Verified(until));
     }
-    let day = ports.now().0 / DRAW.0;
+    let day = ports.now().0 / QUESTION_ROTATION_INTERVAL.0;
     let sheet = match person {
         Some(person) => sheet(context, policy, settings, day, person)?,
         None => None,
     };
-    Ok(sheet.map_or(Caller::NoQuestions, Caller::ToVerify))
+    Ok(sheet.map_or(CallerStatus::NoQuestions, CallerStatus::Unverified))
 }
 
 /// Chooses the questions of one day. Returns none if the profile has too few.
@@ -219,20 +221,22 @@ pub fn sheet(
     settings: CallerVerification,
     day: u64,
     person: CallerProfile,
-) -> Result<Option<Sheet>, Failure> {
+) -> Result<Option<CallerChallenge>, AppError> {
     let ports = &context.app.ports;
     let language = context.texts.language();
     let draw = |what: String| {
         let data = format!("passquorum verification {} {day} {what}", person.subject);
-        ports.vault.keyed_hash(Purpose::Session, data.as_bytes())
+        ports.vault.keyed_hash(KeyPurpose::Session, data.as_bytes())
     };
     let mut ranked = Vec::new();
     for (place, entry) in person.profile.entries.iter().enumerate() {
         let QuestionOrigin::Listed(id) = entry.question.origin else { continue };
         let is_asked =
             policy.qa.kind_of(&entry.question.origin).is_some_and(|kind| settings.from.include(kind));
-        let kept =
-            settings.how.needs_kept_answers().then(|| kept_answers::open(&*ports.vault, person.guid, entry));
+        let kept = settings
+            .how
+            .needs_kept_answers()
+            .then(|| stored_answers::open(&*ports.vault, person.guid, entry));
         if !is_asked || matches!(kept, Some(None)) {
             continue;
         }
@@ -241,7 +245,7 @@ pub fn sheet(
         if let (CallerCheck::Characters(wanted), Some(kept)) = (settings.how, &kept) {
             let count = letters(kept).chars().count();
             let places = (1..=count).map(|place| Ok((draw(format!("{id} {place}"))?, place)));
-            let mut places = places.collect::<Result<Vec<_>, Failure>>()?;
+            let mut places = places.collect::<Result<Vec<_>, AppError>>()?;
             places.sort_unstable();
             // Never ask for all characters, unless there is only one.
             let most = (wanted as usize).min(count.saturating_sub(1).max(1));
@@ -258,5 +262,5 @@ pub fn sheet(
     ranked.sort_unstable_by_key(|(rank, _)| *rank);
     let mut asked: Vec<CallerQuestion> = ranked.into_iter().map(|(_, asked)| asked).take(wanted).collect();
     asked.sort_unstable_by_key(|asked| asked.place);
-    Ok(Some(Sheet { day, settings, asked, person }))
+    Ok(Some(CallerChallenge { day, settings, asked, person }))
 }

@@ -1,12 +1,12 @@
 //! The dialogue of a factor with a caller, and the factors that are available for one.
 
-use super::caller::Pair;
+use super::caller::OperatorCallerPair;
 use super::operator::OperatorContext;
-use super::person_status::{Offered, PersonStatus, pair};
+use super::person_status::{MethodOption, PersonStatus, pair};
 use crate::attempt::Claimant;
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::methods;
-use crate::methods::{Claim, Position};
+use crate::methods::{DialogueState, IdentityClaim};
 use crate::visitor::session::SealedCookie;
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::policy::workflow::Factor;
@@ -16,10 +16,10 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 /// How long operator and caller may take.
-const ASKING: Span = Span::minutes(10);
+const DIALOGUE_TTL: Span = Span::minutes(10);
 
 /// The page of a method that the operator fills in next.
-pub struct Asking {
+pub struct CallerPrompt {
     pub form: StepForm,
     /// The sealed dialogue, which the form sends back.
     pub run: String,
@@ -27,23 +27,33 @@ pub struct Asking {
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct CallerRun {
-    pub(super) pair: Pair,
+    pub(super) pair: OperatorCallerPair,
     pub(super) factor: Factor,
     pub(super) id: Uuid,
     pub(super) expires: Timestamp,
-    pub(super) position: Position,
+    pub(super) position: DialogueState,
 }
 
 impl CallerRun {
     pub(super) fn new(context: &OperatorContext, user: &PersonStatus, factor: &Factor) -> Self {
         let ports = &context.app.ports;
         let id = fresh_uuid(&*ports.entropy);
-        let expires = ports.now().plus(ASKING);
-        Self { pair: pair(context, user), factor: factor.clone(), id, expires, position: Position::default() }
+        let expires = ports.now().plus(DIALOGUE_TTL);
+        Self {
+            pair: pair(context, user),
+            factor: factor.clone(),
+            id,
+            expires,
+            position: DialogueState::default(),
+        }
     }
 
-    pub(super) fn claim<'a>(&self, context: &'a OperatorContext, user: &'a PersonStatus) -> Claim<'a> {
-        Claim {
+    pub(super) fn claim<'a>(
+        &self,
+        context: &'a OperatorContext,
+        user: &'a PersonStatus,
+    ) -> IdentityClaim<'a> {
+        IdentityClaim {
             app: &context.app,
             config: &user.config,
             user: Some(&user.record.user),
@@ -68,17 +78,24 @@ impl CallerRun {
         &self,
         context: &OperatorContext,
         user: &PersonStatus,
-    ) -> Result<Asking, Failure> {
+    ) -> Result<CallerPrompt, AppError> {
         let method = methods::method(&self.factor, &user.config.general.factors)?;
         let form = method.form(&self.claim(context, user)).await?;
-        let run =
-            SealedCookie::Asking.seal(&context.app.ports, context.visitor.browser(), self.expires, self)?;
-        Ok(Asking { form, run })
+        let run = SealedCookie::CallerDialogue.seal(
+            &context.app.ports,
+            context.visitor.browser(),
+            self.expires,
+            self,
+        )?;
+        Ok(CallerPrompt { form, run })
     }
 }
 
 /// The methods that can verify the caller now, in the policy's order.
-pub(super) async fn offered(context: &OperatorContext, user: &PersonStatus) -> Result<Vec<Offered>, Failure> {
+pub(super) async fn offered(
+    context: &OperatorContext,
+    user: &PersonStatus,
+) -> Result<Vec<MethodOption>, AppError> {
     let mut offered = Vec::new();
     if user.caller.may_be_helped() || user.locked.is_some() {
         return Ok(offered);
@@ -86,7 +103,7 @@ pub(super) async fn offered(context: &OperatorContext, user: &PersonStatus) -> R
     for factor in user.policy.caller_factors() {
         let method = methods::method(factor, &user.config.general.factors)?;
         if method.is_registered(CallerRun::new(context, user, factor).claim(context, user).owner()).await? {
-            offered.push(Offered { method: factor.clone(), label: method.label(&context.texts) });
+            offered.push(MethodOption { method: factor.clone(), label: method.label(&context.texts) });
         }
     }
     Ok(offered)

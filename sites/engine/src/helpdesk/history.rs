@@ -2,16 +2,16 @@
 //!
 //! Invariants: a sentence holds no part of a record's note but a name; a history store that fails or is slow fails no page.
 
+mod description;
 mod names;
-mod sentence;
 
+pub use description::{EventDescription, sentence};
 pub use names::OperatorNames;
-pub use sentence::{Sentence, sentence};
 
 use crate::audit::audit_text;
 use crate::ports::Ports;
-use passquorum_domain::ports::history::{Entry, Selection};
-use passquorum_domain::state::State;
+use passquorum_domain::ports::history::{HistoryEntry, HistoryFilter};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{AuditEvent, EventOutcome, FlatRecord};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
@@ -19,11 +19,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 /// The rows that it shows on request.
-pub const ALL: usize = 1000;
+pub const MAX_HISTORY_ROWS: usize = 1000;
 /// How long a page waits for the history store.
 const HISTORY_TIMEOUT: Duration = Duration::from_secs(2);
 /// The events whose result is a record of its own, besides attempts.
-const IN_TWO_RECORDS: [&str; 12] = [
+const TWO_RECORD_EVENTS: [&str; 12] = [
     "password.reset",
     "password.connected",
     "password.change",
@@ -40,28 +40,28 @@ const IN_TWO_RECORDS: [&str; 12] = [
 
 /// Leaves one record for each thing that happened. It must be given the records latest first.
 #[derive(Default)]
-pub struct Joiner(BTreeMap<(&'static str, Option<KeyedHash>), usize>);
+pub struct RecordDeduplicator(BTreeMap<(&'static str, Option<KeyedHash>), usize>);
 
-impl Joiner {
+impl RecordDeduplicator {
     /// Whether the record gets a row. One that only began something gets none if its result has been seen.
     pub fn keeps(&mut self, event: &str, outcome: EventOutcome, subject: Option<KeyedHash>) -> bool {
         let event = match event {
             // Each started task counts against its network address, and never gets a result.
             "attempt.check" if subject.is_none() => return false,
             "attempt.check" | "attempt.last" => Some("attempt"),
-            _ => IN_TWO_RECORDS.into_iter().find(|known| *known == event),
+            _ => TWO_RECORD_EVENTS.into_iter().find(|known| *known == event),
         };
         let Some(event) = event else { return true };
         let results = self.0.entry((event, subject)).or_default();
-        let is_ended = outcome == EventOutcome::Begun && *results > 0;
-        *results = if outcome == EventOutcome::Begun { results.saturating_sub(1) } else { *results + 1 };
+        let is_ended = outcome == EventOutcome::Started && *results > 0;
+        *results = if outcome == EventOutcome::Started { results.saturating_sub(1) } else { *results + 1 };
         !is_ended
     }
 }
 
 /// The history of one user, latest first.
 pub struct UserHistory {
-    pub rows: Vec<(Timestamp, Sentence)>,
+    pub rows: Vec<(Timestamp, EventDescription)>,
     pub has_earlier: bool,
     /// Whether earlier events may be missing, because the history store did not answer.
     pub is_cut: bool,
@@ -78,8 +78,8 @@ pub struct HistorySubject<'a> {
 /// Up to `most` things that happened to a user: from the audit window, then from the history store.
 pub async fn of_user(ports: &Ports, user: HistorySubject<'_>, most: usize) -> UserHistory {
     let state = ports.consensus.local();
-    let mut joiner = Joiner::default();
-    let mut events: Vec<(Entry, Option<FlatRecord<'_>>)> = state
+    let mut joiner = RecordDeduplicator::default();
+    let mut events: Vec<(HistoryEntry, Option<FlatRecord<'_>>)> = state
         .audit_of(user.subject)
         .map(|record| state.flat(record))
         .filter(|flat| joiner.keeps(flat.event, flat.outcome, flat.record.subject))
@@ -94,15 +94,15 @@ pub async fn of_user(ports: &Ports, user: HistorySubject<'_>, most: usize) -> Us
         let kept = stored.filter(|entry| joiner.keeps(&entry.event, entry.outcome, entry.subject));
         events.extend(kept.map(|entry| (entry, None)));
     }
-    let has_earlier = events.len() > most && most < ALL;
+    let has_earlier = events.len() > most && most < MAX_HISTORY_ROWS;
     events.truncate(most);
-    let entries: Vec<&Entry> = events.iter().map(|(entry, _)| entry).collect();
+    let entries: Vec<&HistoryEntry> = events.iter().map(|(entry, _)| entry).collect();
     let mut names = OperatorNames::of(ports, &state, &entries, ports.personal_data()).await;
     // The heading of the page shows this name in any case.
     names.set(user.subject, user.display_name.to_owned());
     // A record has only the attempts that are left. The policy's threshold fits those since the last change.
     let changed = state.audit().rev().find(|record| matches!(record.event, AuditEvent::ConfigChanged(_)));
-    let row = |(entry, flat): &(Entry, Option<FlatRecord<'_>>)| {
+    let row = |(entry, flat): &(HistoryEntry, Option<FlatRecord<'_>>)| {
         let threshold = user.threshold.filter(|_| changed.is_none_or(|changed| changed.seq < entry.seq));
         (entry.at, sentence(entry, flat.as_ref(), &names, threshold))
     };
@@ -110,14 +110,19 @@ pub async fn of_user(ports: &Ports, user: HistorySubject<'_>, most: usize) -> Us
 }
 
 /// The stored entries about a user that the window no longer has; none if the store does not answer.
-async fn before_the_window(ports: &Ports, state: &State, user: KeyedHash, most: usize) -> Option<Vec<Entry>> {
+async fn before_the_window(
+    ports: &Ports,
+    state: &RealmState,
+    user: KeyedHash,
+    most: usize,
+) -> Option<Vec<HistoryEntry>> {
     let until = Timestamp(state.audit().next()?.at.0.saturating_add(1));
-    let selection = Selection { from: Timestamp(0), until, events: Vec::new(), person: Some(user) };
+    let selection = HistoryFilter { from: Timestamp(0), until, events: Vec::new(), person: Some(user) };
     // Most rows stand for two entries.
     let read = ports.history.read(&selection, None, 3 * (most + 1));
     let stored = tokio::time::timeout(HISTORY_TIMEOUT, read).await.ok()?.ok()?;
     let in_window: BTreeSet<_> = state.audit_of(user).map(|record| record.hash).collect();
     // The store also returns what the user did to others, which is not for this page.
-    let is_meant = |entry: &Entry| entry.subject == Some(user) && !in_window.contains(&entry.hash);
+    let is_meant = |entry: &HistoryEntry| entry.subject == Some(user) && !in_window.contains(&entry.hash);
     Some(stored.into_iter().map(|(_, entry)| entry).filter(is_meant).collect())
 }

@@ -7,34 +7,34 @@
 use super::operator::OperatorContext;
 use super::person_status::PersonStatus;
 use crate::activity::custom;
-use crate::activity::script::{FormInput, Script, ScriptContext, refusal};
+use crate::activity::script::{FormInput, PreparedScript, ScriptContext, refusal};
 use crate::app::script_runs::ScriptLocation;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::Key;
-use crate::run::Values;
-use crate::visitor::Form;
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::MessageKey;
+use crate::run::RunValues;
+use crate::visitor::FormData;
 use crate::visitor::step_form::StepForm;
 use futures::future::BoxFuture;
 use passquorum_domain::policy::helpdesk::HelpdeskWorkflow;
 use passquorum_domain::policy::workflow::{CustomActivity, Identifier};
-use passquorum_domain::ports::{ExtensionError, Phase};
+use passquorum_domain::ports::{ExtensionError, ScriptPhase};
 use passquorum_domain::types::error_code::ErrorCode;
 
 /// The value that gives scripts and commands the operator's name.
-const OPERATOR: &str = "operator";
+const OPERATOR_KEY: &str = "operator";
 /// The form field or script value that is written into the audit.
-const NOTE: &str = "note";
+const NOTE_KEY: &str = "note";
 
 /// A command that has not started yet.
-type Command = BoxFuture<'static, Result<(Option<String>, Values), ExtensionError>>;
+type CommandFuture = BoxFuture<'static, Result<(Option<String>, RunValues), ExtensionError>>;
 
 /// Input that the script accepted.
 #[derive(Default)]
 pub struct AcceptedInput {
     /// The note for the audit. May be empty.
     pub note: String,
-    command: Option<Command>,
+    command: Option<CommandFuture>,
 }
 
 /// The form for the operator, with the values that they entered before.
@@ -42,8 +42,8 @@ pub async fn page(
     context: &OperatorContext,
     user: &PersonStatus,
     workflow: &HelpdeskWorkflow,
-    form: Option<&Form>,
-) -> Result<Option<StepForm>, Failure> {
+    form: Option<&FormData>,
+) -> Result<Option<StepForm>, AppError> {
     let Some(first) = &workflow.first else { return Ok(None) };
     let shown = script(context, user, workflow, first).await?.before_page().await?;
     let own = custom::own_form(first, Some(context.texts.language()), shown, form);
@@ -54,8 +54,8 @@ pub async fn page(
 pub fn entered(
     context: &OperatorContext,
     workflow: &HelpdeskWorkflow,
-    form: &Form,
-    problems: &mut Problems,
+    form: &FormData,
+    problems: &mut FieldErrors,
 ) -> FormInput {
     let language = Some(context.texts.language());
     workflow.first.as_ref().map(|first| custom::entered(first, language, form, problems)).unwrap_or_default()
@@ -67,27 +67,27 @@ pub async fn judge(
     user: &PersonStatus,
     workflow: &HelpdeskWorkflow,
     entered: FormInput,
-) -> Result<AcceptedInput, Failure> {
+) -> Result<AcceptedInput, AppError> {
     let Some(first) = &workflow.first else { return Ok(AcceptedInput::default()) };
     let open = custom::without_secrets(first, &entered);
     let script = script(context, user, workflow, first).await?;
     let values = script.before_deed(&open).await?.map_err(refusal)?;
-    let note: Identifier = NOTE.parse().map_err(Failure::internal)?;
+    let note: Identifier = NOTE_KEY.parse().map_err(AppError::internal)?;
     let note = values.all().get(&note).or_else(|| open.get(&note)).map_or("", String::as_str);
     let note = note.replace(char::is_control, " ");
-    let ask = |command| -> Command { Box::pin(script.command(command, entered, values)) };
+    let ask = |command| -> CommandFuture { Box::pin(script.command(command, entered, values)) };
     Ok(AcceptedInput { note, command: first.command.as_ref().map(ask) })
 }
 
 impl AcceptedInput {
     /// Runs the command, if there is one.
-    pub async fn ask(self) -> Result<(), Failure> {
+    pub async fn ask(self) -> Result<(), AppError> {
         let Some(command) = self.command else { return Ok(()) };
         match command.await {
             Ok((None, _)) => Ok(()),
             Ok((Some(why), _)) => Err(refusal(why)),
             Err(error @ ExtensionError::Unknown(_)) => {
-                Err(Failure::from(error).saying(Key("workflow-first-unknown")))
+                Err(AppError::from(error).saying(MessageKey("workflow-first-unknown")))
             }
             Err(error) => Err(error.into()),
         }
@@ -96,9 +96,9 @@ impl AcceptedInput {
 
 /// The failure as the workflow's ticket stores it. [`ErrorCode::Busy`] becomes [`ErrorCode::CommandFailed`], which only a command can
 /// cause: a later task may be refused as busy too, and then earlier tasks are done.
-pub fn for_the_ticket(failure: Failure) -> Failure {
+pub fn for_the_ticket(failure: AppError) -> AppError {
     let code = if failure.code == ErrorCode::Busy { ErrorCode::CommandFailed } else { failure.code };
-    Failure { code, ..failure }
+    AppError { code, ..failure }
 }
 
 /// Whether this code of a workflow's ticket means that its command did nothing. Then no task was started.
@@ -111,22 +111,22 @@ async fn script<'a>(
     user: &'a PersonStatus,
     workflow: &HelpdeskWorkflow,
     first: &'a CustomActivity,
-) -> Result<Script<'a>, Failure> {
-    let operator: Identifier = OPERATOR.parse().map_err(Failure::internal)?;
-    let values = Values::default().with([(operator, user.operator.clone())].into());
+) -> Result<PreparedScript<'a>, AppError> {
+    let operator: Identifier = OPERATOR_KEY.parse().map_err(AppError::internal)?;
+    let values = RunValues::default().with([(operator, user.operator.clone())].into());
     let place = ScriptLocation {
         request: context.visitor.request(),
         policy: user.policy.id,
         workflow: Some(workflow.id),
         activity: first.name.clone(),
-        phase: Phase::PreLoad,
+        phase: ScriptPhase::PreLoad,
         is_private: false,
     };
     let scene = ScriptContext {
         app: &context.app,
         user: &user.record.user,
-        values: values.ok_or_else(|| Failure::internal("the operator's name is too long for a script"))?,
+        values: values.ok_or_else(|| AppError::internal("the operator's name is too long for a script"))?,
         place,
     };
-    Script::at(scene, &first.script, &first.reads).await
+    PreparedScript::at(scene, &first.script, &first.reads).await
 }

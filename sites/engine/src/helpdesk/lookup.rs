@@ -2,34 +2,34 @@
 
 use super::caller::CallerProfile;
 use super::operator::OperatorContext;
-use super::person_status::{LATEST, PersonStatus, Registration, logon_name};
+use super::person_status::{DEFAULT_HISTORY_ROWS, PersonRegistration, PersonStatus, logon_name};
 use super::{caller, caller_dialogue};
 use crate::audit::audit_text;
 use crate::connected_systems;
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::first_password::NewAccount;
-use crate::locale::{Key, text};
+use crate::locale::{MessageKey, text};
 use crate::methods::{credentials, passcodes};
 use crate::passwords::UserRules;
 use crate::passwords::age::PasswordDates;
-use crate::profiles::profile_store::Stored;
-use crate::profiles::reset_ability::{Registrant, ResetProofs};
+use crate::profiles::profile_store::StoredProfile;
+use crate::profiles::reset_ability::{ResetProofs, UserRegistration};
 use crate::profiles::reset_verdict::ResetVerdict;
 use crate::profiles::{profile_store, user_methods};
 use crate::staff::sign_in;
 use crate::users;
-use crate::users::roles::Member;
-use crate::users::standing::{self, ServingPolicy, Standing};
+use crate::users::roles::GroupMember;
+use crate::users::standing::{self, ServingPolicy, UserStanding};
 use crate::users::{DirectoryMatch, DirectoryMatches, UserMatch};
-use crate::visitor::Form;
-use passquorum_domain::authentication::method_attempt::AttemptPlace;
+use crate::visitor::FormData;
+use passquorum_domain::authentication::method_attempt::AttemptOrigin;
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::directory::{LoginName, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
-use passquorum_domain::policy::helpdesk::MustChange;
+use passquorum_domain::policy::helpdesk::MustChangeMode;
 use passquorum_domain::ports::DirectoryError;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::WorkflowId;
@@ -37,42 +37,42 @@ use std::sync::Arc;
 
 /// The user that an operator asks for.
 pub enum UserQuery<'a> {
-    Named(&'a LoginName),
+    ByName(&'a LoginName),
     /// A user that the operator found before.
-    Known(&'a UserRef),
+    ByRef(&'a UserRef),
 }
 
-pub enum UserSearch {
+pub enum LookupOutcome {
     /// One user whom this operator may help.
     Served(Box<PersonStatus>),
     /// No user with this name whom this operator may help.
     NotServed,
-    Several,
+    Ambiguous,
 }
 
 /// Looks a user up for an operator in the linearizable state. A user whom the operator may not help looks like an unknown name.
-pub async fn look_up(context: &OperatorContext, wanted: UserQuery<'_>) -> Result<UserSearch, Failure> {
+pub async fn look_up(context: &OperatorContext, wanted: UserQuery<'_>) -> Result<LookupOutcome, AppError> {
     let ports = &context.app.ports;
     let state = ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     // The operator is looked up each time: one who is disabled or leaves the group loses access at once.
     let Some(operator) = sign_in::in_use(ports, config, &context.staff).await? else {
-        return Ok(UserSearch::NotServed);
+        return Ok(LookupOutcome::NotServed);
     };
     let helps_all = operator.is_in(&config.helpdesk).await?;
     let person = match wanted {
-        UserQuery::Named(name) => {
+        UserQuery::ByName(name) => {
             users::find(ports, config, name).await.map_err(|error| users::cannot_ask(error, config, name))?
         }
-        UserQuery::Known(user) => {
-            users::matches_of(ports, config, user).await?.map_or(UserMatch::Nobody, UserMatch::One)
+        UserQuery::ByRef(user) => {
+            users::matches_of(ports, config, user).await?.map_or(UserMatch::NotFound, UserMatch::One)
         }
     };
     let matches = match person {
         UserMatch::One(matches) => matches,
         // An operator of some policies must not learn about other users.
-        UserMatch::Several if helps_all => return Ok(UserSearch::Several),
-        UserMatch::Several | UserMatch::Nobody => return Ok(UserSearch::NotServed),
+        UserMatch::Ambiguous if helps_all => return Ok(LookupOutcome::Ambiguous),
+        UserMatch::Ambiguous | UserMatch::NotFound => return Ok(LookupOutcome::NotServed),
     };
     let assessment = standing::assess(config, &matches).await?;
     let Some(serving) = assessment.serving()? else {
@@ -80,21 +80,21 @@ pub async fn look_up(context: &OperatorContext, wanted: UserQuery<'_>) -> Result
             && let Some(covering) = assessment.covering()?
             && may_help(&operator, helps_all, covering.policy).await?
         {
-            return Err(Failure::new(ErrorCode::Forbidden).saying(Key("standing-unknown")));
+            return Err(AppError::new(ErrorCode::Forbidden).saying(MessageKey("standing-unknown")));
         }
-        return Ok(UserSearch::NotServed);
+        return Ok(LookupOutcome::NotServed);
     };
     if !may_help(&operator, helps_all, serving.policy).await? {
-        return Ok(UserSearch::NotServed);
+        return Ok(LookupOutcome::NotServed);
     }
     let status =
         status_of(context, &state, serving, assessment.standing, &operator.matches, helps_all).await?;
-    Ok(UserSearch::Served(Box::new(status)))
+    Ok(LookupOutcome::Served(Box::new(status)))
 }
 
 /// Whether an operator may help the users of a policy. `helps_all` says that they are an operator of the realm.
 pub(super) async fn may_help(
-    operator: &Member,
+    operator: &GroupMember,
     helps_all: bool,
     policy: &ManagementPolicy,
 ) -> Result<bool, DirectoryError> {
@@ -104,12 +104,12 @@ pub(super) async fn may_help(
 
 async fn status_of(
     context: &OperatorContext,
-    state: &State,
+    state: &RealmState,
     ServingPolicy { policy, matched, admitted_by }: ServingPolicy<'_, '_>,
-    standing: Standing,
+    standing: UserStanding,
     operator: &DirectoryMatches,
     helps_all: bool,
-) -> Result<PersonStatus, Failure> {
+) -> Result<PersonStatus, AppError> {
     let ports = &context.app.ports;
     let now = context.app.ports.now();
     let config = state.config().ok_or(Rejection::NoRealm)?;
@@ -126,19 +126,21 @@ async fn status_of(
         .map(|until| (text::in_words(until.since(now)), until));
     let history = state
         .audit_of(subject)
-        .take(LATEST)
+        .take(DEFAULT_HISTORY_ROWS)
         .map(|record| (record.at, audit_text::actor(&record.actor), audit_text::event(&record.event)))
         .collect();
     let has_other_methods = user_methods::are_enough(policy, state, subject, stored.has_private_address());
-    let asked = |stored: Stored| stored.profile().map(|profile| CallerProfile { subject, guid, profile });
+    let asked =
+        |stored: StoredProfile| stored.profile().map(|profile| CallerProfile { subject, guid, profile });
     let passcode = passcodes::valid(state, subject, PasswordDate { set: record.password_set }, now);
     let registration = match (user_methods::answers_count(policy, state, subject), has_other_methods) {
-        (true, _) => Registration::of(policy, &stored, has_other_methods),
-        (false, true) => Registration::OtherMethods,
-        (false, false) => Registration::NotRegistered,
+        (true, _) => PersonRegistration::of(policy, &stored, has_other_methods),
+        (false, true) => PersonRegistration::OtherMethods,
+        (false, false) => PersonRegistration::NotRegistered,
     };
-    let has_answers = matches!(&stored, Stored::Profile(registered) if registered.has_questions());
-    let registrant = Registrant { subject, is_registered: has_answers || has_other_methods, has_answers };
+    let has_answers = matches!(&stored, StoredProfile::Profile(registered) if registered.has_questions());
+    let registrant =
+        UserRegistration { subject, is_registered: has_answers || has_other_methods, has_answers };
     let mut status = PersonStatus {
         verdict: ResetVerdict::of(ports, state, policy, matched, &stored).await?,
         password: PasswordDates::of(ports, config, matched).await?,
@@ -153,12 +155,12 @@ async fn status_of(
         may_be_outdated: policy.registers_questions()
             && matches!(
                 &stored,
-                Stored::Profile(registered) if registered.has_questions() && !registered.is_outdated()
+                StoredProfile::Profile(registered) if registered.has_questions() && !registered.is_outdated()
             ),
         locked,
         any_lock: state.any_lock(subject, now),
         methods_off: (policy.safeguards.max_failures.into_iter())
-            .flat_map(|max| state.methods_off(subject, AttemptPlace::SelfService, max))
+            .flat_map(|max| state.methods_off(subject, AttemptOrigin::SelfService, max))
             .collect(),
         is_lock_imposed: counter.is_some_and(|counter| counter.imposed_lock(now).is_some()),
         failures: counter.map_or(0, |counter| counter.failures),
@@ -182,7 +184,7 @@ async fn status_of(
     let mut places = std::iter::once(None).chain(workflows);
     if places.any(|within| status.allows(HelpdeskTask::ResetPassword, within).is_ok()) {
         let domain = directory.password_rules(&status.record.user).await?;
-        if policy.helpdesk.must_change == MustChange::OperatorChooses {
+        if policy.helpdesk.must_change == MustChangeMode::OperatorChooses {
             status.connected = connected_systems::accounts(ports, config, policy, &record.user).await;
         }
         let domain = connected_systems::with_their_rules(domain, &status.connected);
@@ -192,47 +194,47 @@ async fn status_of(
     Ok(status)
 }
 
-pub const NOT_SERVED: Key = Key("not-served");
+pub const NOT_SERVED: MessageKey = MessageKey("not-served");
 
-pub const NOT_THERE: Key = Key("not-there");
+pub const USER_NOT_FOUND: MessageKey = MessageKey("not-there");
 
-const SEVERAL: Key = Key("several");
+const AMBIGUOUS_NAME: MessageKey = MessageKey("several");
 
 impl OperatorContext {
     /// Finds the user that the form names, or returns why the operator cannot see them.
-    pub async fn search(&self, form: &Form) -> Result<Result<PersonStatus, Key>, Failure> {
+    pub async fn search(&self, form: &FormData) -> Result<Result<PersonStatus, MessageKey>, AppError> {
         let Ok(name) = LoginName::parse(form.text("name").unwrap_or("")) else {
             return Ok(Err(text::NAME_INVALID));
         };
-        Ok(match look_up(self, UserQuery::Named(&name)).await? {
-            UserSearch::Served(user) => Ok(*user),
-            UserSearch::NotServed => Err(NOT_SERVED),
-            UserSearch::Several => Err(SEVERAL),
+        Ok(match look_up(self, UserQuery::ByName(&name)).await? {
+            LookupOutcome::Served(user) => Ok(*user),
+            LookupOutcome::NotServed => Err(NOT_SERVED),
+            LookupOutcome::Ambiguous => Err(AMBIGUOUS_NAME),
         })
     }
 
     /// Finds the user whom the operator saw. Fails if the name belongs to another account by now.
-    pub async fn seen(&self, form: &Form) -> Result<PersonStatus, Failure> {
+    pub async fn seen(&self, form: &FormData) -> Result<PersonStatus, AppError> {
         let same = |user: &PersonStatus| form.text("guid") == Some(user.guid.as_str());
         self.search(form)
             .await?
             .ok()
             .filter(same)
-            .ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(NOT_THERE))
+            .ok_or_else(|| AppError::new(ErrorCode::NotFound).saying(USER_NOT_FOUND))
     }
 
     /// Looks the user up again after a task. If that fails, the operator still reads the result, beside the earlier status.
-    pub async fn seen_again(&self, form: &Form, before: PersonStatus) -> PersonStatus {
+    pub async fn seen_again(&self, form: &FormData, before: PersonStatus) -> PersonStatus {
         self.seen(form).await.unwrap_or(before)
     }
 
     /// Finds the user whom the operator saw and checks that the operator may do this task now. Every task begins with this.
     pub async fn helped(
         &self,
-        form: &Form,
+        form: &FormData,
         task: HelpdeskTask,
         within: Option<WorkflowId>,
-    ) -> Result<PersonStatus, Failure> {
+    ) -> Result<PersonStatus, AppError> {
         let user = self.seen(form).await?;
         user.may(task, within)?;
         Ok(user)

@@ -1,11 +1,11 @@
 //! An operator and their present request.
 
 use crate::app::App;
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::locale::Texts;
 use crate::methods::guard::ChangePermit;
 use crate::visitor::Visitor;
-use crate::visitor::session::{SealedCookie, Staff};
+use crate::visitor::session::{SealedCookie, StaffSession};
 use serde::de::DeserializeOwned;
 
 /// An operator and their present request.
@@ -15,7 +15,7 @@ pub struct OperatorContext {
     pub visitor: Visitor,
     /// The texts in the operator's language.
     pub texts: Texts,
-    pub staff: Staff,
+    pub staff: StaffSession,
     /// Sealed proofs about callers from earlier requests. The operator's browser or program sends them along.
     pub proofs: Vec<String>,
 }
@@ -27,7 +27,7 @@ impl OperatorContext {
         proofs.find_map(|proof| cookie.open(&self.app.ports, self.visitor.browser(), proof))
     }
 
-    pub(super) fn permit(&self) -> Result<ChangePermit, Failure> {
+    pub(super) fn permit(&self) -> Result<ChangePermit, AppError> {
         ChangePermit::of_staff(&self.staff.actor())
     }
 }

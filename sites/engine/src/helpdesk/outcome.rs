@@ -1,12 +1,12 @@
 //! What an operator reads after a task, a workflow or a verification.
 
-use super::caller_dialogue::Asking;
+use super::caller_dialogue::CallerPrompt;
 use super::person_status::PersonStatus;
 use crate::connected_systems::results::SystemReport;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Message};
-use crate::offline::spelling::Spelled;
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{Message, MessageKey};
+use crate::offline::spelling::SpelledResponse;
 use crate::visitor::session::SealedCookie;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -15,7 +15,7 @@ use serde::Serialize;
 use zeroize::Zeroizing;
 
 /// The user's present status and the result of the request.
-pub type HelpdeskOutcome = Result<(PersonStatus, TaskReport), Failure>;
+pub type HelpdeskOutcome = Result<(PersonStatus, TaskReport), AppError>;
 
 /// What the operator reads about the task that just ran.
 #[derive(Default)]
@@ -24,9 +24,9 @@ pub struct TaskReport {
     /// The steps, if it was a workflow.
     pub run: Option<WorkflowReport>,
     /// The next page, while a method verifies the caller.
-    pub asking: Option<Asking>,
+    pub asking: Option<CallerPrompt>,
     pub shown: OneTimeSecrets,
-    pub problems: Problems,
+    pub problems: FieldErrors,
     /// Why the task failed or may have failed.
     pub code: Option<ErrorCode>,
     /// The sealed proof that the operator's browser or program has to send from now on.
@@ -38,42 +38,42 @@ pub struct TaskReport {
 /// What the operator sees once, above all secrets.
 #[derive(Default)]
 pub struct OneTimeSecrets {
-    pub passcode: Option<Given>,
+    pub passcode: Option<AssignedPasscode>,
     /// A generated password that was set.
     pub password: Option<Zeroizing<String>>,
     /// What the caller types at a computer that is away from the network.
-    pub response: Option<Spelled>,
+    pub response: Option<SpelledResponse>,
     /// What became of a new password in the connected systems.
     pub systems: Vec<SystemReport>,
 }
 
 impl TaskReport {
-    pub fn good(notice: Key) -> Self {
+    pub fn good(notice: MessageKey) -> Self {
         Self { notice: Some(notice.into()), ..Self::default() }
     }
 
-    pub fn wrong(code: ErrorCode, problems: Problems) -> Self {
+    pub fn wrong(code: ErrorCode, problems: FieldErrors) -> Self {
         Self { problems, code: Some(code), ..Self::default() }
     }
 }
 
 /// A passcode that was just assigned.
-pub struct Given {
+pub struct AssignedPasscode {
     pub text: Zeroizing<String>,
     pub until: Timestamp,
 }
 
-pub(super) fn label(task: HelpdeskTask) -> Key {
+pub(super) fn label(task: HelpdeskTask) -> MessageKey {
     match task {
-        HelpdeskTask::UnlockProfile => Key("lift-lock"),
-        HelpdeskTask::AssignPasscode => Key("assign-passcode"),
-        HelpdeskTask::EnforceUpdate => Key("enforce-update"),
-        HelpdeskTask::ResetPassword => Key("reset-title"),
-        HelpdeskTask::ForceChange => Key("force-change"),
-        HelpdeskTask::UnlockAccount => Key("unlock-account"),
-        HelpdeskTask::EnableAccount => Key("enable-account"),
-        HelpdeskTask::RemoveMethod => Key("lost-method"),
-        HelpdeskTask::SendFirstPasswordLink => Key("link-send"),
+        HelpdeskTask::UnlockProfile => MessageKey("lift-lock"),
+        HelpdeskTask::AssignPasscode => MessageKey("assign-passcode"),
+        HelpdeskTask::EnforceUpdate => MessageKey("enforce-update"),
+        HelpdeskTask::ResetPassword => MessageKey("reset-title"),
+        HelpdeskTask::ForceChange => MessageKey("force-change"),
+        HelpdeskTask::UnlockAccount => MessageKey("unlock-account"),
+        HelpdeskTask::EnableAccount => MessageKey("enable-account"),
+        HelpdeskTask::RemoveMethod => MessageKey("lost-method"),
+        HelpdeskTask::SendFirstPasswordLink => MessageKey("link-send"),
     }
 }
 
@@ -81,27 +81,28 @@ pub(super) fn label(task: HelpdeskTask) -> Key {
 pub struct WorkflowReport {
     pub steps: Vec<StepReport>,
     /// The failure that ended it early.
-    pub stopped: Option<Failure>,
+    pub stopped: Option<AppError>,
 }
 
 /// The result of one of its tasks.
 pub struct StepReport {
     pub task: HelpdeskTask,
-    pub end: StepEnd,
+    pub end: StepStatus,
     /// The result in words.
     pub told: Message,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum StepEnd {
+pub enum StepStatus {
     Done,
     /// The task would have changed nothing.
     NothingToDo,
     /// It failed and ended the workflow.
     Stopped,
     /// The workflow had ended before.
-    NotBegun,
+    #[serde(rename = "not-begun")]
+    NotStarted,
 }
 
 impl StepReport {

@@ -1,12 +1,12 @@
 //! The status of a user as JSON for an operator's program. It holds what the Helpdesk page shows and no more, with texts in the operator's
 //! language.
 
-use super::caller::{self, Caller};
-use super::caller_dialogue::Asking;
+use super::caller::{self, CallerStatus};
+use super::caller_dialogue::CallerPrompt;
 use super::operator::OperatorContext;
 use super::outcome;
-use super::outcome::{Given, OneTimeSecrets, StepEnd, TaskReport};
-use super::person_status::{Offered, PersonStatus, Registration};
+use super::outcome::{AssignedPasscode, OneTimeSecrets, StepStatus, TaskReport};
+use super::person_status::{MethodOption, PersonRegistration, PersonStatus};
 use super::workflow::WorkflowOffer;
 use crate::activity::custom;
 use crate::connected_systems::results::SystemReport;
@@ -14,7 +14,7 @@ use crate::profiles::user_methods::CredentialJson;
 use crate::self_service::step_json::StepJson;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::directory::AccountStatus;
-use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustChange};
+use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, MustChangeMode};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{PolicyId, WorkflowId};
 use passquorum_domain::types::time::Timestamp;
@@ -27,8 +27,8 @@ pub struct PersonJson {
     guid: String,
     display_name: String,
     dn: String,
-    policy: Policy,
-    registration: Registration,
+    policy: PolicyJson,
+    registration: PersonRegistration,
     can_reset: bool,
     credentials: Vec<CredentialJson>,
     /// When the lock after wrong answers ends.
@@ -45,15 +45,15 @@ pub struct PersonJson {
     is_staff: bool,
     caller: CallerJson,
     tasks: Vec<HelpdeskTask>,
-    workflows: Vec<Workflow>,
+    workflows: Vec<WorkflowJson>,
     /// Present if the operator may set a new password.
     #[serde(skip_serializing_if = "Option::is_none")]
-    new_password: Option<NewPassword>,
-    events: Vec<Event>,
+    new_password: Option<NewPasswordJson>,
+    events: Vec<EventJson>,
 }
 
 #[derive(Serialize)]
-struct Policy {
+struct PolicyJson {
     id: PolicyId,
     name: String,
 }
@@ -62,9 +62,9 @@ struct Policy {
 #[derive(Serialize)]
 struct CallerJson {
     #[serde(flatten)]
-    check: Check,
+    check: VerificationJson,
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    methods: Vec<Offered>,
+    methods: Vec<MethodOption>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     another_way: bool,
 }
@@ -72,21 +72,22 @@ struct CallerJson {
 /// The state of the verification, with its questions.
 #[derive(Serialize)]
 #[serde(tag = "state", rename_all = "kebab-case")]
-enum Check {
+enum VerificationJson {
     /// The policy leaves that to the operator.
-    NotAsked,
+    #[serde(rename = "not-asked")]
+    NotRequired,
     Verified {
         until: Timestamp,
     },
     /// The program sends the caller's answers to these questions.
     ToVerify {
         day: u64,
-        questions: Vec<Question>,
+        questions: Vec<QuestionJson>,
     },
     /// The program requests the answers, and the operator compares them with what the caller says.
     ToCompare,
     Shown {
-        answers: Vec<Known>,
+        answers: Vec<RevealedAnswerJson>,
     },
     /// Neither questions nor methods verify a caller while the user is locked.
     Locked,
@@ -97,7 +98,7 @@ enum Check {
 }
 
 #[derive(Serialize)]
-struct Question {
+struct QuestionJson {
     name: String,
     label: String,
     /// The requested characters of the answer. Empty for the whole answer.
@@ -106,13 +107,13 @@ struct Question {
 }
 
 #[derive(Serialize)]
-struct Known {
+struct RevealedAnswerJson {
     question: String,
     answer: String,
 }
 
 #[derive(Serialize)]
-struct Workflow {
+struct WorkflowJson {
     id: WorkflowId,
     name: String,
     description: String,
@@ -123,13 +124,13 @@ struct Workflow {
 }
 
 #[derive(Serialize)]
-struct NewPassword {
+struct NewPasswordJson {
     rules: Vec<String>,
-    must_change: MustChange,
+    must_change: MustChangeMode,
 }
 
 #[derive(Serialize)]
-struct Event {
+struct EventJson {
     at: Timestamp,
     who: String,
     what: String,
@@ -138,7 +139,7 @@ struct Event {
 /// The result of an operator's request, with the present status of the user.
 #[derive(Serialize)]
 pub struct OutcomeJson {
-    outcome: End,
+    outcome: OutcomeKind,
     /// Why the task failed or may have failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     code: Option<&'static str>,
@@ -146,7 +147,7 @@ pub struct OutcomeJson {
     text: Option<String>,
     /// The tasks of a workflow.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    steps: Vec<Step>,
+    steps: Vec<StepReportJson>,
     /// A generated password.
     #[serde(skip_serializing_if = "Option::is_none")]
     password: Option<String>,
@@ -156,7 +157,7 @@ pub struct OutcomeJson {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     systems: Vec<SystemReport>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    passcode: Option<Passcode>,
+    passcode: Option<PasscodeJson>,
     /// The proof about the caller that the program has to send from now on.
     #[serde(skip_serializing_if = "Option::is_none")]
     proof: Option<String>,
@@ -171,7 +172,7 @@ pub struct OutcomeJson {
 
 #[derive(Serialize)]
 #[serde(rename_all = "kebab-case")]
-enum End {
+enum OutcomeKind {
     Done,
     /// A task of a workflow failed.
     Stopped,
@@ -182,14 +183,14 @@ enum End {
 }
 
 #[derive(Serialize)]
-struct Step {
+struct StepReportJson {
     task: HelpdeskTask,
-    end: StepEnd,
+    end: StepStatus,
     text: String,
 }
 
 #[derive(Serialize)]
-struct Passcode {
+struct PasscodeJson {
     text: String,
     until: Timestamp,
 }
@@ -204,9 +205,9 @@ impl PersonJson {
                 let own = custom::own_form(first, Some(texts.language()), Vec::new(), None);
                 custom::form(own, texts).into()
             });
-            Workflow { id, name, description, tasks: workflow.tasks.iter().collect(), first }
+            WorkflowJson { id, name, description, tasks: workflow.tasks.iter().collect(), first }
         };
-        let event = |(at, who, what): &(Timestamp, String, String)| Event {
+        let event = |(at, who, what): &(Timestamp, String, String)| EventJson {
             at: *at,
             who: who.clone(),
             what: what.clone(),
@@ -214,16 +215,17 @@ impl PersonJson {
         let tasks: Vec<_> = HelpdeskTask::ALL.into_iter().filter(|task| user.offers(*task)).collect();
         let workflows: Vec<_> = user.workflows().map(workflow).collect();
         let mut offered = tasks.iter().chain(workflows.iter().flat_map(|workflow| &workflow.tasks));
-        let new_password = offered.any(|task| *task == HelpdeskTask::ResetPassword).then(|| NewPassword {
-            rules: user.rule_texts(texts).into_iter().map(|rule| rule.text).collect(),
-            must_change: user.policy.helpdesk.must_change,
-        });
+        let new_password =
+            offered.any(|task| *task == HelpdeskTask::ResetPassword).then(|| NewPasswordJson {
+                rules: user.rule_texts(texts).into_iter().map(|rule| rule.text).collect(),
+                must_change: user.policy.helpdesk.must_change,
+            });
         Self {
             name: user.name.clone(),
             guid: user.guid.clone(),
             display_name: user.record.display_name.clone(),
             dn: user.record.dn.to_string(),
-            policy: Policy { id: user.policy.id, name: user.policy.name.clone() },
+            policy: PolicyJson { id: user.policy.id, name: user.policy.name.clone() },
             registration: user.registration,
             can_reset: user.can_reset,
             credentials: user.credentials.iter().map(CredentialJson::from).collect(),
@@ -235,7 +237,7 @@ impl PersonJson {
             account: user.record.status,
             is_staff: user.is_own || user.standing.is_staff(),
             caller: CallerJson {
-                check: Check::of(context, user),
+                check: VerificationJson::of(context, user),
                 methods: user.caller_methods.clone(),
                 another_way: user.offers_another_way(),
             },
@@ -247,36 +249,36 @@ impl PersonJson {
     }
 }
 
-impl Check {
+impl VerificationJson {
     fn of(context: &OperatorContext, user: &PersonStatus) -> Self {
         let texts = &context.texts;
-        let question = |(place, asked): (usize, &caller::CallerQuestion)| Question {
+        let question = |(place, asked): (usize, &caller::CallerQuestion)| QuestionJson {
             name: format!("answer-{place}"),
             label: asked.label(texts),
             characters: asked.characters.clone(),
         };
         match &user.caller {
-            Caller::AsTheOperatorJudges => Self::NotAsked,
-            Caller::Verified(until) => Self::Verified { until: *until },
+            CallerStatus::VerificationNotRequired => Self::NotRequired,
+            CallerStatus::Verified(until) => Self::Verified { until: *until },
             _ if user.waits_for_lock() => Self::Locked,
-            Caller::ToVerify(sheet) if sheet.shows() => Self::ToCompare,
-            Caller::ToVerify(sheet) => Self::ToVerify {
+            CallerStatus::Unverified(sheet) if sheet.shows() => Self::ToCompare,
+            CallerStatus::Unverified(sheet) => Self::ToVerify {
                 day: sheet.day,
                 questions: sheet.asked.iter().enumerate().map(question).collect(),
             },
-            Caller::Shown(answers) => Self::Shown {
+            CallerStatus::AnswersRevealed(answers) => Self::Shown {
                 answers: answers
                     .iter()
-                    .map(|(question, answer)| Known {
+                    .map(|(question, answer)| RevealedAnswerJson {
                         question: texts.written(question),
                         answer: answer.to_string(),
                     })
                     .collect(),
             },
-            Caller::NoQuestions if user.offers_another_way() || !user.caller_methods.is_empty() => {
+            CallerStatus::NoQuestions if user.offers_another_way() || !user.caller_methods.is_empty() => {
                 Self::ToChoose
             }
-            Caller::NoQuestions => Self::Impossible,
+            CallerStatus::NoQuestions => Self::Impossible,
         }
     }
 }
@@ -294,21 +296,23 @@ impl OutcomeJson {
             proof,
             problems: _,
         } = said;
-        let step = |outcome::StepReport { task, end, told }| Step { task, end, text: texts.say(&told) };
-        let (page, sealed) = asking.map(|Asking { form, run }| (form.into(), run)).unzip();
+        let step =
+            |outcome::StepReport { task, end, told }| StepReportJson { task, end, text: texts.say(&told) };
+        let (page, sealed) = asking.map(|CallerPrompt { form, run }| (form.into(), run)).unzip();
         Self {
             outcome: match code {
-                None if page.is_some() => End::Step,
-                None => End::Done,
-                Some(ErrorCode::UnknownOutcome) => End::Unknown,
-                Some(_) => End::Stopped,
+                None if page.is_some() => OutcomeKind::Step,
+                None => OutcomeKind::Done,
+                Some(ErrorCode::UnknownOutcome) => OutcomeKind::Unknown,
+                Some(_) => OutcomeKind::Stopped,
             },
             code: code.map(ErrorCode::as_str),
             text: notice.map(|notice| texts.say(&notice)),
             steps: run.into_iter().flat_map(|run| run.steps).map(step).collect(),
             password: password.map(|password| password.to_string()),
             response: response.map(|response| response.code()),
-            passcode: passcode.map(|Given { text, until }| Passcode { text: text.to_string(), until }),
+            passcode: passcode
+                .map(|AssignedPasscode { text, until }| PasscodeJson { text: text.to_string(), until }),
             proof: proof.map(|(_, sealed)| sealed),
             systems,
             step: page,

@@ -1,7 +1,7 @@
 //! The status of a user for the helpdesk: their account, their security questions, their lock, and what the operator may do for them.
 
 use super::caller;
-use super::caller::{Caller, Pair};
+use super::caller::{CallerStatus, OperatorCallerPair};
 use super::operator::OperatorContext;
 use crate::connected_systems::SystemAccount;
 use crate::notify;
@@ -12,13 +12,13 @@ use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::scope::ScopePart;
 use passquorum_domain::policy::workflow::Factor;
 
-use crate::failure::Failure;
-use crate::locale::{Key, Message, Texts};
+use crate::error::AppError;
+use crate::locale::{Message, MessageKey, Texts};
 use crate::methods::credentials::{self, CredentialSummary};
 use crate::passwords::UserRules;
-use crate::passwords::wording::Reader;
-use crate::profiles::profile_store::Stored;
-use crate::users::standing::Standing;
+use crate::passwords::rule_texts::RulesAudience;
+use crate::profiles::profile_store::StoredProfile;
+use crate::users::standing::UserStanding;
 use crate::visitor::step_form::RuleText;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{AccountStatus, UserRecord};
@@ -41,7 +41,7 @@ pub struct PersonStatus {
     pub guid: String,
     pub verdict: ResetVerdict,
     pub password: PasswordDates,
-    pub registration: Registration,
+    pub registration: PersonRegistration,
     /// Whether they can pass the policy's reset.
     pub can_reset: bool,
     /// Whether the operator can still demand new security questions.
@@ -62,16 +62,16 @@ pub struct PersonStatus {
     pub link: Option<(Timestamp, Timestamp)>,
     /// Whether the account may get such a link.
     pub is_new: bool,
-    pub standing: Standing,
+    pub standing: UserStanding,
     /// Whether it is the operator's own account. A thief of their password must not help themselves.
     pub is_own: bool,
     /// The logon name of the operator, in the form of `name`.
     pub operator: String,
     /// Whether the operator may help the users of all policies.
     pub(super) helps_all: bool,
-    pub caller: Caller,
+    pub caller: CallerStatus,
     /// The methods that can verify the caller now.
-    pub caller_methods: Vec<Offered>,
+    pub caller_methods: Vec<MethodOption>,
     pub credentials: Vec<CredentialSummary>,
     /// The rules for a new password. None if the operator may not set one.
     pub rules: Option<UserRules>,
@@ -85,7 +85,7 @@ pub struct PersonStatus {
 /// The state of a user's security questions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Registration {
+pub enum PersonRegistration {
     NotRegistered,
     /// The attribute for them holds data of another program.
     Foreign,
@@ -101,32 +101,32 @@ pub enum Registration {
     OtherMethods,
 }
 
-impl Registration {
-    pub(super) fn of(policy: &ManagementPolicy, stored: &Stored, has_other_methods: bool) -> Self {
+impl PersonRegistration {
+    pub(super) fn of(policy: &ManagementPolicy, stored: &StoredProfile, has_other_methods: bool) -> Self {
         match stored {
-            Stored::Foreign => Self::Foreign,
-            Stored::Rewritten(_) => Self::Rewritten,
-            Stored::Profile(registered) if registered.is_outdated() => Self::Outdated,
-            Stored::Profile(registered)
+            StoredProfile::Foreign => Self::Foreign,
+            StoredProfile::Rewritten(_) => Self::Rewritten,
+            StoredProfile::Profile(registered) if registered.is_outdated() => Self::Outdated,
+            StoredProfile::Profile(registered)
                 if policy.qa.is_satisfied_by(&registered.profile, registered.made_under) =>
             {
                 Self::Registered
             }
-            Stored::Profile(registered) if registered.has_questions() => Self::NotEnough,
-            Stored::Profile(_) | Stored::Nothing if has_other_methods => Self::OtherMethods,
-            Stored::Profile(_) | Stored::Nothing => Self::NotRegistered,
+            StoredProfile::Profile(registered) if registered.has_questions() => Self::NotEnough,
+            StoredProfile::Profile(_) | StoredProfile::Empty if has_other_methods => Self::OtherMethods,
+            StoredProfile::Profile(_) | StoredProfile::Empty => Self::NotRegistered,
         }
     }
 
-    pub fn words(self) -> Key {
+    pub fn words(self) -> MessageKey {
         match self {
-            Self::NotRegistered => Key("not-registered"),
-            Self::Foreign => Key("not-registered-foreign"),
-            Self::Rewritten => Key("not-registered-rewritten"),
-            Self::Registered => Key("registered"),
-            Self::Outdated => Key("registered-outdated"),
-            Self::NotEnough => Key("registered-not-enough"),
-            Self::OtherMethods => Key("registered-other-methods"),
+            Self::NotRegistered => MessageKey("not-registered"),
+            Self::Foreign => MessageKey("not-registered-foreign"),
+            Self::Rewritten => MessageKey("not-registered-rewritten"),
+            Self::Registered => MessageKey("registered"),
+            Self::Outdated => MessageKey("registered-outdated"),
+            Self::NotEnough => MessageKey("registered-not-enough"),
+            Self::OtherMethods => MessageKey("registered-other-methods"),
         }
     }
 }
@@ -138,30 +138,30 @@ pub(super) fn logon_name(config: &RealmConfig, record: &UserRecord) -> String {
 
 impl PersonStatus {
     /// Why the policy applies: a label, and the group or OU.
-    pub fn policy_reason(&self) -> (Key, String) {
+    pub fn policy_reason(&self) -> (MessageKey, String) {
         match &self.admitted_by {
-            ScopePart::Group(group) => (Key("fact-policy-group"), group.to_string()),
-            ScopePart::Ou(ou) => (Key("fact-policy-ou"), ou.to_string()),
+            ScopePart::Group(group) => (MessageKey("fact-policy-group"), group.to_string()),
+            ScopePart::Ou(ou) => (MessageKey("fact-policy-ou"), ou.to_string()),
         }
     }
 
     /// Whether the operator may do this task now, alone or within a workflow.
-    pub fn may(&self, task: HelpdeskTask, within: Option<WorkflowId>) -> Result<(), Failure> {
+    pub fn may(&self, task: HelpdeskTask, within: Option<WorkflowId>) -> Result<(), AppError> {
         self.allows(task, within)?;
-        if self.caller.may_be_helped() { Ok(()) } else { forbidden(Key("verify-first")) }
+        if self.caller.may_be_helped() { Ok(()) } else { forbidden(MessageKey("verify-first")) }
     }
 
     /// The label and the value of the page's line on registration.
-    pub fn registration_fact(&self) -> (Key, Key) {
-        use Registration::{NotRegistered, OtherMethods, Outdated, Registered};
+    pub fn registration_fact(&self) -> (MessageKey, MessageKey) {
+        use PersonRegistration::{NotRegistered, OtherMethods, Outdated, Registered};
         match (self.policy.registers_questions(), self.registration) {
             (_, Registered | Outdated | OtherMethods) if !self.can_reset => {
-                (Key("user-methods"), Key("registered-too-few"))
+                (MessageKey("user-methods"), MessageKey("registered-too-few"))
             }
-            (_, NotRegistered) if self.can_reset => (Key("user-methods"), Key("registered")),
-            (true, registration) => (Key("fact-questions"), registration.words()),
-            (false, OtherMethods) => (Key("user-methods"), Key("registered")),
-            (false, registration) => (Key("user-methods"), registration.words()),
+            (_, NotRegistered) if self.can_reset => (MessageKey("user-methods"), MessageKey("registered")),
+            (true, registration) => (MessageKey("fact-questions"), registration.words()),
+            (false, OtherMethods) => (MessageKey("user-methods"), MessageKey("registered")),
+            (false, registration) => (MessageKey("user-methods"), registration.words()),
         }
     }
 
@@ -179,21 +179,23 @@ impl PersonStatus {
     /// Whether only the lock keeps questions or methods from verifying the caller.
     pub fn waits_for_lock(&self) -> bool {
         let has_way = match self.caller {
-            Caller::ToVerify(_) => true,
-            Caller::NoQuestions => self.policy.caller_factors().next().is_some(),
-            Caller::AsTheOperatorJudges | Caller::Verified(_) | Caller::Shown(_) => false,
+            CallerStatus::Unverified(_) => true,
+            CallerStatus::NoQuestions => self.policy.caller_factors().next().is_some(),
+            CallerStatus::VerificationNotRequired
+            | CallerStatus::Verified(_)
+            | CallerStatus::AnswersRevealed(_) => false,
         };
         has_way && self.locked.is_some()
     }
 
     /// Whether the task may be done for this user at all, once the caller is verified.
-    pub(super) fn allows(&self, task: HelpdeskTask, within: Option<WorkflowId>) -> Result<(), Failure> {
+    pub(super) fn allows(&self, task: HelpdeskTask, within: Option<WorkflowId>) -> Result<(), AppError> {
         self.refuse_own_account()?;
         if self.is_privileged() && !(task == HelpdeskTask::UnlockProfile && self.helps_all) {
             return forbidden(self.privileged_refusal());
         }
         if !self.policy.helpdesk.permits(task, within) {
-            return forbidden(Key("policy-forbids"));
+            return forbidden(MessageKey("policy-forbids"));
         }
         if task == HelpdeskTask::ResetPassword {
             notify::required(&self.config, &self.policy, self.policy.notices, &self.record)?;
@@ -206,18 +208,18 @@ impl PersonStatus {
         self.is_own || self.standing.may_be_privileged()
     }
 
-    pub(super) fn privileged_refusal(&self) -> Key {
+    pub(super) fn privileged_refusal(&self) -> MessageKey {
         if self.is_own || self.standing.is_staff() {
-            Key("staff-not-helped")
+            MessageKey("staff-not-helped")
         } else if self.standing.is_unknown() {
-            Key("standing-unknown")
+            MessageKey("standing-unknown")
         } else {
-            Key("protected-not-helped")
+            MessageKey("protected-not-helped")
         }
     }
 
-    pub(super) fn refuse_own_account(&self) -> Result<(), Failure> {
-        if self.is_own { forbidden(Key("own-account")) } else { Ok(()) }
+    pub(super) fn refuse_own_account(&self) -> Result<(), AppError> {
+        if self.is_own { forbidden(MessageKey("own-account")) } else { Ok(()) }
     }
 
     /// Whether the page offers the task: it is allowed and would change something.
@@ -254,26 +256,26 @@ impl PersonStatus {
 
     /// The rules for a new password, in words for the operator.
     pub fn rule_texts(&self, texts: &Texts) -> Vec<RuleText> {
-        self.rules.as_ref().map(|rules| rules.lines(Reader::Operator, true, texts)).unwrap_or_default()
+        self.rules.as_ref().map(|rules| rules.lines(RulesAudience::Operator, true, texts)).unwrap_or_default()
     }
 
     /// The names of [`Self::methods_off`].
     pub fn methods_off_in(&self, texts: &Texts) -> String {
         let name = |method: &GuessableMethod| match method {
-            GuessableMethod::Password => Key("label-password"),
-            GuessableMethod::Questions => Key("fact-questions"),
-            GuessableMethod::EmailCode => Key("off-email-code"),
+            GuessableMethod::Password => MessageKey("label-password"),
+            GuessableMethod::Questions => MessageKey("fact-questions"),
+            GuessableMethod::EmailCode => MessageKey("off-email-code"),
             GuessableMethod::App => credentials::title(CredentialKind::App),
-            GuessableMethod::Radius => Key("off-radius"),
-            GuessableMethod::Provider => Key("off-provider"),
-            GuessableMethod::ShortPasscode => Key("passcode"),
+            GuessableMethod::Radius => MessageKey("off-radius"),
+            GuessableMethod::Provider => MessageKey("off-provider"),
+            GuessableMethod::ShortPasscode => MessageKey("passcode"),
         };
         self.methods_off.iter().map(|method| texts.text(name(method).0)).collect::<Vec<_>>().join(", ")
     }
 }
 
-fn forbidden(why: Key) -> Result<(), Failure> {
-    Err(Failure::new(ErrorCode::Forbidden).saying(why))
+fn forbidden(why: MessageKey) -> Result<(), AppError> {
+    Err(AppError::new(ErrorCode::Forbidden).saying(why))
 }
 
 impl OperatorContext {
@@ -289,14 +291,14 @@ impl OperatorContext {
 
 /// A method that can verify this caller.
 #[derive(Clone, Serialize)]
-pub struct Offered {
+pub struct MethodOption {
     pub method: Factor,
     pub label: String,
 }
 
 /// The rows that a user's page shows at first.
-pub const LATEST: usize = 15;
+pub const DEFAULT_HISTORY_ROWS: usize = 15;
 
-pub(super) fn pair(context: &OperatorContext, user: &PersonStatus) -> Pair {
-    Pair { operator: context.staff.subject, person: user.subject, policy: user.policy.id }
+pub(super) fn pair(context: &OperatorContext, user: &PersonStatus) -> OperatorCallerPair {
+    OperatorCallerPair { operator: context.staff.subject, person: user.subject, policy: user.policy.id }
 }

@@ -5,29 +5,29 @@ use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, OneTimeSecrets, TaskReport};
 use super::passcode::{self, PasscodeOptions};
 use super::person_status::PersonStatus;
-use super::reset::{self, NewPassword};
-use super::tasks::{self, Help};
-use super::{link, lost_method};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::first_password::sending::{LinkOrder, TO, VALID_FROM};
-use crate::locale::{Key, Message};
-use crate::visitor::Form;
+use super::reset::{self, PreparedReset};
+use super::tasks::{self, TaskSubmission};
+use super::{link, remove_method};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::first_password::sending::{LinkOptions, RECIPIENT_FIELD, VALID_FROM_FIELD};
+use crate::locale::{Message, MessageKey};
+use crate::visitor::FormData;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::CredentialId;
 
 /// A task with its input.
 pub enum PreparedTask {
-    LiftLock,
+    UnlockProfile,
     AssignPasscode(PasscodeOptions),
     EnforceUpdate,
-    ResetPassword(Box<NewPassword>),
+    ResetPassword(Box<PreparedReset>),
     ForceChange,
     UnlockAccount,
     EnableAccount,
     RemoveMethod(Option<CredentialId>),
-    SendLink(LinkOrder),
+    SendLink(LinkOptions),
 }
 
 impl PreparedTask {
@@ -35,22 +35,22 @@ impl PreparedTask {
     pub async fn read(
         task: HelpdeskTask,
         context: &OperatorContext,
-        form: &Form,
+        form: &FormData,
         user: &PersonStatus,
-        problems: &mut Problems,
-    ) -> Result<Option<Self>, Failure> {
+        problems: &mut FieldErrors,
+    ) -> Result<Option<Self>, AppError> {
         Ok(Some(match task {
-            HelpdeskTask::UnlockProfile => Self::LiftLock,
+            HelpdeskTask::UnlockProfile => Self::UnlockProfile,
             HelpdeskTask::AssignPasscode => Self::AssignPasscode(PasscodeOptions::read(form, user)?),
             HelpdeskTask::EnforceUpdate => Self::EnforceUpdate,
             HelpdeskTask::ResetPassword => {
-                let new = NewPassword::read(context, form, user, problems).await?;
+                let new = PreparedReset::read(context, form, user, problems).await?;
                 return Ok(new.map(Box::new).map(Self::ResetPassword));
             }
             HelpdeskTask::ForceChange => Self::ForceChange,
             HelpdeskTask::UnlockAccount => Self::UnlockAccount,
             HelpdeskTask::EnableAccount => Self::EnableAccount,
-            HelpdeskTask::RemoveMethod => Self::RemoveMethod(lost_method::chosen(form, user)?),
+            HelpdeskTask::RemoveMethod => Self::RemoveMethod(remove_method::chosen(form, user)?),
             HelpdeskTask::SendFirstPasswordLink => {
                 return Ok(link::read(form, user, problems).map(Self::SendLink));
             }
@@ -58,33 +58,39 @@ impl PreparedTask {
     }
 
     /// Does the task and returns the text for the operator. Secrets for the operator go into `shown`, even if the task fails.
-    pub(crate) async fn run(self, help: &Help<'_>, shown: &mut OneTimeSecrets) -> Result<Message, Failure> {
+    pub(crate) async fn run(
+        self,
+        help: &TaskSubmission<'_>,
+        shown: &mut OneTimeSecrets,
+    ) -> Result<Message, AppError> {
         match self {
-            Self::LiftLock => tasks::lift_lock(help).await,
+            Self::UnlockProfile => tasks::lift_lock(help).await,
             Self::AssignPasscode(wanted) => passcode::assign(help, wanted, shown).await,
             Self::EnforceUpdate => tasks::enforce_update(help).await,
             Self::ResetPassword(new) => reset::reset(help, *new, shown).await,
             Self::ForceChange => tasks::force_change(help).await,
             Self::UnlockAccount => tasks::unlock_account(help).await,
             Self::EnableAccount => tasks::enable_account(help).await,
-            Self::RemoveMethod(id) => lost_method::remove(help, id).await,
+            Self::RemoveMethod(id) => remove_method::remove(help, id).await,
             Self::SendLink(order) => link::send(help, order).await,
         }
     }
 }
 
 /// Does a single task, outside a workflow.
-pub async fn act(context: &OperatorContext, form: &Form, task: HelpdeskTask) -> HelpdeskOutcome {
+pub async fn act(context: &OperatorContext, form: &FormData, task: HelpdeskTask) -> HelpdeskOutcome {
     let user = context.helped(form, task, None).await?;
-    let mut problems = Problems::default();
+    let mut problems = FieldErrors::default();
     let Some(errand) = PreparedTask::read(task, context, form, &user, &mut problems).await? else {
         let code =
             if task == HelpdeskTask::ResetPassword { ErrorCode::PasswordPolicy } else { ErrorCode::BadInput };
-        let entered = [TO, VALID_FROM].map(|field| (field, form.text(field).unwrap_or("").to_owned())).into();
+        let entered = [RECIPIENT_FIELD, VALID_FROM_FIELD]
+            .map(|field| (field, form.text(field).unwrap_or("").to_owned()))
+            .into();
         return Ok((user, TaskReport { entered, ..TaskReport::wrong(code, problems) }));
     };
     let mut shown = OneTimeSecrets::default();
-    let help = Help { context, user: &user, once: form.text("once").unwrap_or("") };
+    let help = TaskSubmission { context, user: &user, once: form.text("once").unwrap_or("") };
     let (notice, code) = match errand.run(&help, &mut shown).await {
         Ok(notice) => (notice, None),
         // Show the password all the same: it may be in force, and nobody else knows it.
@@ -99,7 +105,7 @@ pub async fn act(context: &OperatorContext, form: &Form, task: HelpdeskTask) -> 
     let had_passcode = user.passcode.is_some();
     let user = context.seen_again(form, user).await;
     let notice = if had_passcode && user.passcode.is_none() {
-        Key("passcode-ended-too").with("done", notice)
+        MessageKey("passcode-ended-too").with("done", notice)
     } else {
         notice
     };

@@ -6,28 +6,28 @@
 use super::operator::OperatorContext;
 use super::outcome::OneTimeSecrets;
 use super::person_status::PersonStatus;
-use super::tasks::{Help, Known};
+use super::tasks::{TaskDescriptor, TaskSubmission};
 use crate::activity::new_password;
 use crate::connected_systems::results::{SystemReport, SystemResult, SystemTries};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Message, text};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{Message, MessageKey, text};
 use crate::offline;
-use crate::offline::spelling::Spelled;
-use crate::offline::{Asker, OfflineChallenge, Prepared};
-use crate::passwords::Accepted;
-use crate::run::{Delivery, TicketEnd};
-use crate::visitor::Form;
+use crate::offline::spelling::SpelledResponse;
+use crate::offline::{OfflineChallenge, OfflineRequester, PreparedResponse};
+use crate::passwords::AcceptedPassword;
+use crate::run::{PasswordDelivery, TicketedOutcome};
+use crate::visitor::FormData;
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::mail::MailTemplate;
-use passquorum_domain::policy::helpdesk::MustChange;
-use passquorum_domain::ports::{BrokenRule, DirectoryReason, ResetOptions};
+use passquorum_domain::email::EmailTemplate;
+use passquorum_domain::policy::helpdesk::MustChangeMode;
+use passquorum_domain::ports::{DirectoryErrorKind, PasswordRuleError, ResetOptions};
 use passquorum_domain::state::audit::{Actor, AuditEvent, AuditRecord};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::TicketId;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use zeroize::Zeroizing;
 
@@ -36,43 +36,43 @@ const MAX_GUESSES: usize = 3;
 const GUESS_WINDOW: Span = Span::hours(1);
 
 /// A password that meets the rules.
-pub struct NewPassword {
+pub struct PreparedReset {
     new: Password,
-    accepted: Accepted,
+    accepted: AcceptedPassword,
     /// Whether it was generated, so that the operator has to see it.
     is_made: bool,
     must_change: bool,
-    offline: Option<Prepared>,
+    offline: Option<PreparedResponse>,
 }
 
 /// Whether the form asks for a generated password.
-pub fn is_made(form: &Form) -> bool {
+pub fn is_made(form: &FormData) -> bool {
     form.text("how") == Some("made")
 }
 
-impl NewPassword {
+impl PreparedReset {
     /// Takes the typed password from the form, or generates one.
     pub async fn read(
         context: &OperatorContext,
-        form: &Form,
+        form: &FormData,
         user: &PersonStatus,
-        problems: &mut Problems,
-    ) -> Result<Option<Self>, Failure> {
-        let rules = user.rules.as_ref().ok_or_else(|| Failure::new(ErrorCode::Forbidden))?;
+        problems: &mut FieldErrors,
+    ) -> Result<Option<Self>, AppError> {
+        let rules = user.rules.as_ref().ok_or_else(|| AppError::new(ErrorCode::Forbidden))?;
         let is_made = is_made(form);
-        let mut wrong = Problems::default();
+        let mut wrong = FieldErrors::default();
         let asked = OfflineChallenge::read(form, &mut wrong);
         if asked.is_some() && !user.resets_offline() {
-            return Err(Failure::new(ErrorCode::Forbidden).saying(Key("policy-forbids")));
+            return Err(AppError::new(ErrorCode::Forbidden).saying(MessageKey("policy-forbids")));
         }
         let is_typed =
             ["new", "confirm"].iter().any(|field| form.text(field).is_some_and(|typed| !typed.is_empty()));
         let new = if is_made && is_typed {
-            problems.add("new", Key("reset-typed-and-generated"));
+            problems.add("new", MessageKey("reset-typed-and-generated"));
             None
         } else if is_made {
             rules.generated(&context.app.ports).or_else(|| {
-                problems.add("", text::NO_PASSWORD_CAN_BE_MADE);
+                problems.add("", text::CANNOT_GENERATE_PASSWORD);
                 None
             })
         } else {
@@ -87,25 +87,29 @@ impl NewPassword {
         let new = new.filter(|_| wrong.is_empty());
         problems.extend(wrong);
         let Some(new) = new else { return Ok(None) };
-        let accepted = if is_made || matches!(offline, Some(Prepared::Repeated(_))) {
-            Some(Accepted::default())
+        let accepted = if is_made || matches!(offline, Some(PreparedResponse::Repeated(_))) {
+            Some(AcceptedPassword::default())
         } else {
             rules.judge(&context.app, &new, None, Some(context.texts.language()), problems).await?
         };
         let must_change = match user.policy.helpdesk.must_change {
-            MustChange::Always => true,
-            MustChange::OperatorChooses => form.text("must-change") == Some("on"),
+            MustChangeMode::Always => true,
+            MustChangeMode::OperatorChooses => form.text("must-change") == Some("on"),
         };
         Ok(accepted.map(|accepted| Self { new, accepted, is_made, must_change, offline }))
     }
 }
 
-fn asker<'u>(context: &OperatorContext, form: &Form, user: &'u PersonStatus) -> Result<Asker<'u>, Failure> {
+fn asker<'u>(
+    context: &OperatorContext,
+    form: &FormData,
+    user: &'u PersonStatus,
+) -> Result<OfflineRequester<'u>, AppError> {
     let once = form.text("once").unwrap_or("").as_bytes();
     let named = [b"passquorum helpdesk response".as_slice(), &context.staff.subject.0, &user.subject.0, once]
         .concat();
-    let run = context.app.ports.vault.keyed_hash(Purpose::Session, &named)?;
-    Ok(Asker {
+    let run = context.app.ports.vault.keyed_hash(KeyPurpose::Session, &named)?;
+    Ok(OfflineRequester {
         actor: context.staff.actor(),
         user: &user.record,
         subject: user.subject,
@@ -115,26 +119,26 @@ fn asker<'u>(context: &OperatorContext, form: &Form, user: &'u PersonStatus) -> 
 }
 
 pub(crate) async fn reset(
-    help: &Help<'_>,
-    NewPassword { new, accepted, is_made, must_change, offline }: NewPassword,
+    help: &TaskSubmission<'_>,
+    PreparedReset { new, accepted, is_made, must_change, offline }: PreparedReset,
     shown: &mut OneTimeSecrets,
-) -> Result<Message, Failure> {
+) -> Result<Message, AppError> {
     let (directory, who) = help.directory().await?;
     let is_temporary = must_change;
     let (must_change, notice) = match must_change {
-        false => (false, Key("reset-done")),
-        true if directory.may_change_password(&who).await? => (true, Key("reset-done-must-change")),
+        false => (false, MessageKey("reset-done")),
+        true if directory.may_change_password(&who).await? => (true, MessageKey("reset-done-must-change")),
         // The user could not log on any more.
-        true => (false, Key("reset-done-cannot-change")),
+        true => (false, MessageKey("reset-done-cannot-change")),
     };
     let notice = notice.into();
-    let spelled = |response| Spelled::of(response, &help.context.texts);
+    let spelled = |response| SpelledResponse::of(response, &help.context.texts);
     let pending = match offline {
-        Some(Prepared::Repeated(response)) => {
+        Some(PreparedResponse::Repeated(response)) => {
             shown.response = Some(spelled(response));
             return Ok(notice);
         }
-        Some(Prepared::New(pending)) => Some(pending),
+        Some(PreparedResponse::New(pending)) => Some(pending),
         None => None,
     };
     // Unlocking the account is a task of its own.
@@ -145,7 +149,7 @@ pub(crate) async fn reset(
     let reuse = accepted.reuse();
     let made = is_made.then(|| Zeroizing::new(new.expose().to_owned()));
     let task = "Helpdesk: reset password";
-    let known = Known { kind: TicketKind::Reset, task, mail: MailTemplate::HelpdeskReset };
+    let known = TaskDescriptor { kind: TicketKind::Reset, task, mail: EmailTemplate::HelpdeskReset };
     let ports = help.context.app.ports.clone();
     let password = new.clone();
     let work = async move {
@@ -153,8 +157,8 @@ pub(crate) async fn reset(
         Ok(offline::commit(pending, &ports).await)
     };
     let (main, ticketed) = help.ticketed(known, work)?;
-    let Help { context, user, .. } = help;
-    let delivery = Delivery {
+    let TaskSubmission { context, user, .. } = help;
+    let delivery = PasswordDelivery {
         ports: context.app.ports.clone(),
         user: user.record.user.clone(),
         email: user.record.mail.clone(),
@@ -170,16 +174,18 @@ pub(crate) async fn reset(
     };
     let (end, response) = delivery.after(ticketed).await?.apart();
     match &end {
-        TicketEnd::Refused(error) if error.reason.refuses_password() => {
-            if reuse.is_some() || error.reason == DirectoryReason::PasswordRule(BrokenRule::UsedBefore) {
+        TicketedOutcome::Refused(error) if error.reason.refuses_password() => {
+            if reuse.is_some()
+                || error.reason == DirectoryErrorKind::PasswordRule(PasswordRuleError::UsedBefore)
+            {
                 record_reuse(help).await?;
             }
             let why = reuse.unwrap_or_else(|| new_password::refusal(error.reason));
-            return Err(Failure::new(ErrorCode::PasswordPolicy).saying(why));
+            return Err(AppError::new(ErrorCode::PasswordPolicy).saying(why));
         }
-        TicketEnd::Unknown if is_made => {
+        TicketedOutcome::Unknown if is_made => {
             shown.password = made;
-            return Err(Failure::new(ErrorCode::UnknownOutcome).saying(Key("reset-unknown")));
+            return Err(AppError::new(ErrorCode::UnknownOutcome).saying(MessageKey("reset-unknown")));
         }
         _ => end.done()?,
     }
@@ -191,7 +197,7 @@ pub(crate) async fn reset(
 
 /// A temporary password goes to no connected system, since it would stay valid there.
 async fn system_reports(
-    Help { context, user, .. }: &Help<'_>,
+    TaskSubmission { context, user, .. }: &TaskSubmission<'_>,
     main: TicketId,
     is_temporary: bool,
 ) -> Vec<SystemReport> {
@@ -213,7 +219,7 @@ async fn system_reports(
 }
 
 /// Fails if operators have typed too many refused passwords for this user lately. A guess that is not refused sets the password.
-async fn limit_guesses(Help { context, user, .. }: &Help<'_>) -> Result<(), Failure> {
+async fn limit_guesses(TaskSubmission { context, user, .. }: &TaskSubmission<'_>) -> Result<(), AppError> {
     let state = context.app.ports.current().await?;
     let now = context.app.ports.now();
     let is_refused = |record: &&AuditRecord| {
@@ -226,11 +232,11 @@ async fn limit_guesses(Help { context, user, .. }: &Help<'_>) -> Result<(), Fail
     if recent.filter(is_refused).count() < MAX_GUESSES {
         return Ok(());
     }
-    Err(Failure::new(ErrorCode::PasswordPolicy).saying(Key("reset-too-many-guesses")))
+    Err(AppError::new(ErrorCode::PasswordPolicy).saying(MessageKey("reset-too-many-guesses")))
 }
 
 /// Below feature level 8 the audit has only the failed reset.
-async fn record_reuse(Help { context, user, .. }: &Help<'_>) -> Result<(), Failure> {
+async fn record_reuse(TaskSubmission { context, user, .. }: &TaskSubmission<'_>) -> Result<(), AppError> {
     let ports = &context.app.ports;
     if !ports.is_at(FeatureLevel::EIGHTH) {
         return Ok(());

@@ -2,7 +2,7 @@
 
 use super::outcome;
 use super::person_status::PersonStatus;
-use crate::locale::{Key, Message};
+use crate::locale::{Message, MessageKey};
 use crate::profiles::reset_verdict::ResetObstacle;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 
@@ -22,11 +22,11 @@ impl PersonStatus {
     }
 
     /// The name of a task and why the operator cannot do it now, if so.
-    pub fn refusal(&self, task: HelpdeskTask) -> Option<(Key, Message)> {
+    pub fn refusal(&self, task: HelpdeskTask) -> Option<(MessageKey, Message)> {
         let why = self.may(task, None).err()?;
         Some((
             outcome::label(task),
-            if self.is_in_workflow(task) { Key("only-in-workflow").into() } else { why.what() },
+            if self.is_in_workflow(task) { MessageKey("only-in-workflow").into() } else { why.what() },
         ))
     }
 
@@ -35,15 +35,16 @@ impl PersonStatus {
     }
 
     /// The tasks that would change something but are not allowed, even for a verified caller, grouped by the reason.
-    pub fn forbidden_tasks(&self) -> Vec<(Message, Vec<Key>)> {
-        let mut groups: Vec<(Message, Vec<Key>)> = Vec::new();
+    pub fn forbidden_tasks(&self) -> Vec<(Message, Vec<MessageKey>)> {
+        let mut groups: Vec<(Message, Vec<MessageKey>)> = Vec::new();
         for task in HelpdeskTask::ALL {
             let is_meant =
                 self.has_use_of(task) && !self.is_in_workflow(task) && self.fitting_task() != Some(task);
             let Some(why) = self.allows(task, None).err().filter(|_| is_meant).map(|why| why.what()) else {
                 continue;
             };
-            let why = if self.standing.is_staff() && !self.is_own { Key("is-staff").into() } else { why };
+            let why =
+                if self.standing.is_staff() && !self.is_own { MessageKey("is-staff").into() } else { why };
             match groups.iter_mut().find(|(known, _)| *known == why) {
                 Some((_, tasks)) => tasks.push(outcome::label(task)),
                 None => groups.push((why, vec![outcome::label(task)])),

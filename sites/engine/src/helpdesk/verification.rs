@@ -1,25 +1,25 @@
 //! Records that a caller is verified, in whichever way.
 
 use super::caller;
-use super::caller::{Caller, VerificationMethod, Verified};
+use super::caller::{CallerStatus, VerificationMethod, VerificationProof};
 use super::operator::OperatorContext;
 use super::outcome::{HelpdeskOutcome, TaskReport};
 use super::person_status::{PersonStatus, pair};
-use crate::failure::Failure;
-use crate::locale::Key;
-use crate::visitor::Form;
+use crate::error::AppError;
+use crate::locale::MessageKey;
+use crate::visitor::FormData;
 use crate::visitor::session::SealedCookie;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::time::Timestamp;
 
-pub(super) fn nothing_to_verify() -> Failure {
-    Failure::bad_input(Key("verify-nothing"))
+pub(super) fn nothing_to_verify() -> AppError {
+    AppError::bad_input(MessageKey("verify-nothing"))
 }
 
 /// Records a verification and gives the operator its proof. `how` is added to the note for the audit.
 pub(super) async fn verified(
     context: &OperatorContext,
-    form: &Form,
+    form: &FormData,
     user: PersonStatus,
     way: VerificationMethod,
     how: Option<&str>,
@@ -34,16 +34,17 @@ pub(super) async fn verified(
     };
     let note = how.map_or_else(|| context.note(&user), |how| format!("{}: {how}", context.note(&user)));
     ports.record(context.staff.actor(), event, Some(user.subject), &note).await?;
-    let held: (Timestamp, Verified) = (until, Verified { pair: pair(context, &user), by, at, way });
-    let proof = SealedCookie::Verified.seal(ports, context.visitor.browser(), until, &held)?;
+    let held: (Timestamp, VerificationProof) =
+        (until, VerificationProof { pair: pair(context, &user), by, at, way });
+    let proof = SealedCookie::VerifiedCaller.seal(ports, context.visitor.browser(), until, &held)?;
     let mut user = context.seen_again(form, user).await;
-    user.caller = Caller::Verified(until);
+    user.caller = CallerStatus::Verified(until);
     user.caller_methods.clear();
     Ok((
         user,
         TaskReport {
-            proof: Some((SealedCookie::Verified, proof)),
-            ..TaskReport::good(Key("caller-verified"))
+            proof: Some((SealedCookie::VerifiedCaller, proof)),
+            ..TaskReport::good(MessageKey("caller-verified"))
         },
     ))
 }

@@ -7,16 +7,16 @@
 use super::intake_form;
 use super::operator::OperatorContext;
 use super::outcome::{
-    HelpdeskOutcome, OneTimeSecrets, StepEnd, StepReport, TaskReport, WorkflowReport, label,
+    HelpdeskOutcome, OneTimeSecrets, StepReport, StepStatus, TaskReport, WorkflowReport, label,
 };
 use super::person_status::PersonStatus;
 use super::prepared_task::PreparedTask;
-use super::tasks::Help;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts};
-use crate::run::{TicketEnd, carry_out};
-use crate::visitor::Form;
+use super::tasks::TaskSubmission;
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts};
+use crate::run::{TicketedOutcome, carry_out};
+use crate::visitor::FormData;
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow};
 use passquorum_domain::state::ticket::TicketKind;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -29,7 +29,7 @@ pub struct WorkflowOffer {
     pub id: WorkflowId,
     pub name: String,
     pub description: String,
-    pub tasks: Vec<Key>,
+    pub tasks: Vec<MessageKey>,
 }
 
 impl WorkflowOffer {
@@ -44,19 +44,19 @@ impl WorkflowOffer {
 }
 
 /// The workflow that a form names.
-pub fn named(form: &Form) -> Option<WorkflowId> {
+pub fn named(form: &FormData) -> Option<WorkflowId> {
     form.text("workflow").and_then(|id| id.parse().ok())
 }
 
 /// Returns the user whom the operator saw and the workflow that the form names. Fails if the operator may not run it for this user now.
 pub async fn chosen(
     context: &OperatorContext,
-    form: &Form,
-) -> Result<(PersonStatus, HelpdeskWorkflow), Failure> {
+    form: &FormData,
+) -> Result<(PersonStatus, HelpdeskWorkflow), AppError> {
     let user = context.seen(form).await?;
     let workflow = named(form).and_then(|id| user.policy.helpdesk.workflow(id)).cloned();
     let workflow =
-        workflow.ok_or_else(|| Failure::new(ErrorCode::Forbidden).saying(Key("policy-forbids")))?;
+        workflow.ok_or_else(|| AppError::new(ErrorCode::Forbidden).saying(MessageKey("policy-forbids")))?;
     for task in workflow.tasks.iter() {
         user.may(task, Some(workflow.id))?;
     }
@@ -64,9 +64,9 @@ pub async fn chosen(
 }
 
 /// Carries the form out, or reports its errors.
-pub async fn run(context: &OperatorContext, form: &Arc<Form>) -> HelpdeskOutcome {
+pub async fn run(context: &OperatorContext, form: &Arc<FormData>) -> HelpdeskOutcome {
     let (user, workflow) = chosen(context, form).await?;
-    let mut problems = Problems::default();
+    let mut problems = FieldErrors::default();
     let entered = intake_form::entered(context, &workflow, form, &mut problems);
     let code = if problems.is_empty() { ErrorCode::PasswordPolicy } else { ErrorCode::BadInput };
     let mut errands = Vec::new();
@@ -81,7 +81,7 @@ pub async fn run(context: &OperatorContext, form: &Arc<Form>) -> HelpdeskOutcome
         Ok(judged) => judged,
         Err(failure) => return not_begun(user, failure),
     };
-    let help = Help { context, user: &user, once: form.text("once").unwrap_or("") };
+    let help = TaskSubmission { context, user: &user, once: form.text("once").unwrap_or("") };
     let mut note = format!("{}: {}", context.note(&user), workflow.name);
     if !judged.note.is_empty() {
         note = format!("{note}; {}", judged.note);
@@ -104,10 +104,10 @@ pub async fn run(context: &OperatorContext, form: &Arc<Form>) -> HelpdeskOutcome
         drop(tell.send(Ok((run, shown))));
         end
     };
-    if let TicketEnd::NotOpened(failure) = carry_out(&context.app.ports, change, work).await? {
+    if let TicketedOutcome::NotOpened(failure) = carry_out(&context.app.ports, change, work).await? {
         return Err(failure);
     }
-    let broke_off = |error| Failure::new(ErrorCode::UnknownOutcome).because(error);
+    let broke_off = |error| AppError::new(ErrorCode::UnknownOutcome).because(error);
     let (run, shown) = match told.await.map_err(broke_off)? {
         Ok(ended) => ended,
         Err(failure) => return not_begun(user, failure),
@@ -134,18 +134,18 @@ fn order_of(workflow: &HelpdeskWorkflow) -> Vec<HelpdeskTask> {
 }
 
 /// If the first form's script or command refuses, the operator stays at the form and reads the reason.
-fn not_begun(user: PersonStatus, failure: Failure) -> HelpdeskOutcome {
+fn not_begun(user: PersonStatus, failure: AppError) -> HelpdeskOutcome {
     if failure.code != ErrorCode::Forbidden {
         return Err(failure);
     }
-    let mut problems = Problems::default();
+    let mut problems = FieldErrors::default();
     problems.add("", failure.what());
     Ok((user, TaskReport::wrong(failure.code, problems)))
 }
 
 async fn in_order(
     context: &OperatorContext,
-    form: &Form,
+    form: &FormData,
     id: WorkflowId,
     ticket: TicketId,
     errands: Vec<(HelpdeskTask, PreparedTask)>,
@@ -154,22 +154,22 @@ async fn in_order(
     let mut run = WorkflowReport { steps: Vec::new(), stopped: None };
     for (task, errand) in errands {
         let (end, told) = if run.stopped.is_some() {
-            (StepEnd::NotBegun, Key("workflow-not-begun").into())
+            (StepStatus::NotStarted, MessageKey("workflow-not-begun").into())
         } else {
             // Each task has a ticket of its own, derived from that of the workflow.
             let once = format!("{ticket} {task:?}");
             let done = async {
                 let user = context.helped(form, task, Some(id)).await?;
                 if !user.has_use_of(task) {
-                    return Ok((StepEnd::NothingToDo, Key("workflow-nothing").into()));
+                    return Ok((StepStatus::NothingToDo, MessageKey("workflow-nothing").into()));
                 }
-                let help = Help { context, user: &user, once: &once };
-                errand.run(&help, shown).await.map(|told| (StepEnd::Done, told))
+                let help = TaskSubmission { context, user: &user, once: &once };
+                errand.run(&help, shown).await.map(|told| (StepStatus::Done, told))
             };
-            done.await.unwrap_or_else(|failure: Failure| {
+            done.await.unwrap_or_else(|failure: AppError| {
                 let told = failure.what();
                 run.stopped = Some(failure);
-                (StepEnd::Stopped, told)
+                (StepStatus::Stopped, told)
             })
         };
         run.steps.push(StepReport { task, end, told });

@@ -1,6 +1,6 @@
 //! Checks and formats the texts of a Fluent file (<https://projectfluent.org>).
 
-use super::message::{Message, Value};
+use super::message::{Message, MessageArg};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource};
 use fluent_syntax::ast::{CallArguments, Entry, Expression, InlineExpression, Pattern, PatternElement};
@@ -10,48 +10,48 @@ use std::sync::LazyLock;
 use unic_langid::{CharacterDirection, LanguageIdentifier};
 
 /// The most brackets that one text may open. The library needs stack for each that lies within another.
-const BRACKETS: usize = 200;
+const MAX_BRACKETS: usize = 200;
 
 pub(super) struct Catalogue(FluentBundle<FluentResource>);
 
 /// Each key with the names of its text's parameters.
-pub(super) type Keys = BTreeMap<String, BTreeSet<String>>;
+pub(super) type ParametersByKey = BTreeMap<String, BTreeSet<String>>;
 
 /// Those of the program's English texts.
-pub(super) static KNOWN: LazyLock<Keys> = LazyLock::new(|| {
+pub(super) static KNOWN_KEYS: LazyLock<ParametersByKey> = LazyLock::new(|| {
     let english = super::Texts::english();
     english.layers.first().and_then(|layer| keys(&layer.source).ok()).unwrap_or_default()
 });
 
 /// Texts of earlier releases that no page shows any more. Operators' catalogues and trees may still have them.
-const RETIRED: [&str; 2] = ["methods-not-for-staff", "reset-not-for-staff"];
+const RETIRED_KEYS: [&str; 2] = ["methods-not-for-staff", "reset-not-for-staff"];
 
 /// An error in a file.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}: {why}")]
-pub struct Mistake {
+pub struct CatalogueError {
     /// The line, counted from 1.
     pub line: usize,
     pub why: String,
 }
 
 /// Checks the syntax of a file.
-pub(super) fn keys(source: &str) -> Result<Keys, Mistake> {
+pub(super) fn keys(source: &str) -> Result<ParametersByKey, CatalogueError> {
     check_brackets(source)?;
     let resource = FluentResource::try_new(source.to_owned()).map_err(|(_, errors)| {
         let first = errors.first();
         let before = first.and_then(|error| source.get(..error.pos.start)).unwrap_or_default();
         let why = first.map(ToString::to_string).unwrap_or_default();
-        Mistake { line: before.matches('\n').count().saturating_add(1), why }
+        CatalogueError { line: before.matches('\n').count().saturating_add(1), why }
     })?;
     keys_of(&resource, source)
 }
 
 /// Checks a file of somebody else: it may have only keys and parameters that the program knows.
-pub(super) fn check(source: &str) -> Result<(), Mistake> {
-    for (key, values) in keys(source)?.into_iter().filter(|(key, _)| !RETIRED.contains(&key.as_str())) {
-        let mistake = |why| Mistake { line: line_of(source, &key), why };
-        let known = KNOWN.get(&key).ok_or_else(|| mistake(format!("there is no text named {key}")))?;
+pub(super) fn check(source: &str) -> Result<(), CatalogueError> {
+    for (key, values) in keys(source)?.into_iter().filter(|(key, _)| !RETIRED_KEYS.contains(&key.as_str())) {
+        let mistake = |why| CatalogueError { line: line_of(source, &key), why };
+        let known = KNOWN_KEYS.get(&key).ok_or_else(|| mistake(format!("there is no text named {key}")))?;
         if let Some(value) = values.difference(known).next() {
             return Err(mistake(format!("the text {key} has no value named ${value}")));
         }
@@ -83,15 +83,15 @@ impl Catalogue {
     pub(super) fn say(
         &self,
         key: &str,
-        values: &[(&str, Value)],
+        values: &[(&str, MessageArg)],
         inner: impl Fn(&Message) -> String,
     ) -> Option<String> {
         let mut args = FluentArgs::with_capacity(values.len());
         for (name, value) in values {
             match value {
-                Value::Number(number) => args.set(*name, *number),
-                Value::Text(text) => args.set(*name, text.as_str()),
-                Value::Message(message) => args.set(*name, inner(message)),
+                MessageArg::Number(number) => args.set(*name, *number),
+                MessageArg::Text(text) => args.set(*name, text.as_str()),
+                MessageArg::Message(message) => args.set(*name, inner(message)),
             }
         }
         self.format(key, &args)
@@ -110,7 +110,7 @@ impl Catalogue {
     }
 }
 
-pub(super) fn check_brackets(source: &str) -> Result<(), Mistake> {
+pub(super) fn check_brackets(source: &str) -> Result<(), CatalogueError> {
     let is_name = |name: &str| name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte));
     let mut opened = 0;
     for (line, text) in (1..).zip(source.lines()) {
@@ -118,8 +118,11 @@ pub(super) fn check_brackets(source: &str) -> Result<(), Mistake> {
             opened = 0;
         }
         opened += text.matches(['{', '(']).count();
-        if opened > BRACKETS {
-            return Err(Mistake { line, why: format!("a text may open at most {BRACKETS} brackets") });
+        if opened > MAX_BRACKETS {
+            return Err(CatalogueError {
+                line,
+                why: format!("a text may open at most {MAX_BRACKETS} brackets"),
+            });
         }
     }
     Ok(())
@@ -130,7 +133,7 @@ fn line_of(source: &str, key: &str) -> usize {
     source.lines().position(begins).unwrap_or(0).saturating_add(1)
 }
 
-fn keys_of(resource: &FluentResource, source: &str) -> Result<Keys, Mistake> {
+fn keys_of(resource: &FluentResource, source: &str) -> Result<ParametersByKey, CatalogueError> {
     let mut keys = BTreeMap::new();
     for entry in resource.entries() {
         let Entry::Message(message) = entry else { continue };
@@ -140,7 +143,7 @@ fn keys_of(resource: &FluentResource, source: &str) -> Result<Keys, Mistake> {
         }
         let key = message.id.name;
         if keys.insert(key.to_owned(), values).is_some() {
-            return Err(Mistake { line: line_of(source, key), why: format!("{key} appears twice") });
+            return Err(CatalogueError { line: line_of(source, key), why: format!("{key} appears twice") });
         }
     }
     Ok(keys)

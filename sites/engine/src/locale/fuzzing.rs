@@ -1,7 +1,7 @@
 //! The part of a fuzz target about an operator's texts. Built for tests and under `cfg(fuzzing)` only.
 
 use super::catalogue::{Catalogue, keys};
-use super::{Locales, Value, realm_texts};
+use super::{Locales, MessageArg, realm_texts};
 use passquorum_domain::types::language::Language;
 
 /// Reads the bytes as a catalogue, and formats two of its texts. A mistake must name a line of the file.
@@ -14,7 +14,7 @@ pub fn catalogues(data: &[u8]) {
             let catalogue = Catalogue::readable_part(&Language::english(), source);
             drop((
                 catalogue.text("save"),
-                catalogue.say("rule-min", &[("count", Value::Number(3))], |_| String::new()),
+                catalogue.say("rule-min", &[("count", MessageArg::Number(3))], |_| String::new()),
             ));
         }
         Err(mistake) => assert!((1..=source.split('\n').count()).contains(&mistake.line), "{mistake}"),

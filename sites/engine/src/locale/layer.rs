@@ -5,7 +5,7 @@ use passquorum_domain::types::language::Language;
 use std::borrow::Cow;
 use std::sync::{Arc, OnceLock};
 
-pub(super) struct Layer {
+pub(super) struct CatalogueLayer {
     pub(super) language: Language,
     pub(super) name: Option<String>,
     pub(super) is_rtl: bool,
@@ -13,7 +13,7 @@ pub(super) struct Layer {
     catalogue: OnceLock<Catalogue>,
 }
 
-impl Layer {
+impl CatalogueLayer {
     pub(super) fn new(language: Language, source: Cow<'static, str>) -> Arc<Self> {
         let name = source
             .lines()

@@ -8,7 +8,7 @@ use std::fmt;
 
 /// The key of a text, which is the same in every catalogue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Key(pub &'static str);
+pub struct MessageKey(pub &'static str);
 
 /// A text for a visitor. It is sent to other nodes as plain words, which nodes of every release can read.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -17,30 +17,30 @@ pub struct Message(pub(super) MessageBody);
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum MessageBody {
     /// Plain words, already in their language.
-    Said(Cow<'static, str>),
+    Literal(Cow<'static, str>),
     Time(Timestamp),
     /// A text of the catalogues.
-    Keyed(Key, Vec<(&'static str, Value)>),
+    Keyed(MessageKey, Vec<(&'static str, MessageArg)>),
 }
 
 /// A parameter of a text.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Value {
+pub enum MessageArg {
     Number(u64),
     Text(String),
     Message(Message),
 }
 
-impl Key {
+impl MessageKey {
     /// Sets a parameter.
-    pub fn with(self, name: &'static str, value: impl Into<Value>) -> Message {
+    pub fn with(self, name: &'static str, value: impl Into<MessageArg>) -> Message {
         Message::from(self).with(name, value)
     }
 }
 
 impl Message {
     /// Sets one more parameter.
-    pub fn with(mut self, name: &'static str, value: impl Into<Value>) -> Self {
+    pub fn with(mut self, name: &'static str, value: impl Into<MessageArg>) -> Self {
         if let MessageBody::Keyed(_, values) = &mut self.0 {
             values.push((name, value.into()));
         }
@@ -72,21 +72,21 @@ impl<'de> Deserialize<'de> for Message {
     }
 }
 
-impl From<Key> for Message {
-    fn from(key: Key) -> Self {
+impl From<MessageKey> for Message {
+    fn from(key: MessageKey) -> Self {
         Self(MessageBody::Keyed(key, Vec::new()))
     }
 }
 
 impl From<&'static str> for Message {
     fn from(words: &'static str) -> Self {
-        Self(MessageBody::Said(Cow::Borrowed(words)))
+        Self(MessageBody::Literal(Cow::Borrowed(words)))
     }
 }
 
 impl From<String> for Message {
     fn from(words: String) -> Self {
-        Self(MessageBody::Said(Cow::Owned(words)))
+        Self(MessageBody::Literal(Cow::Owned(words)))
     }
 }
 
@@ -96,7 +96,7 @@ impl From<Timestamp> for Message {
     }
 }
 
-impl From<Timestamp> for Value {
+impl From<Timestamp> for MessageArg {
     fn from(at: Timestamp) -> Self {
         Self::Message(at.into())
     }
@@ -104,14 +104,14 @@ impl From<Timestamp> for Value {
 
 macro_rules! numbers {
     ($($number:ty),*) => {
-        $(impl From<$number> for Value {
+        $(impl From<$number> for MessageArg {
             fn from(number: $number) -> Self {
                 Self::Number(u64::try_from(number).unwrap_or(u64::MAX))
             }
         }
 
         /// Templates pass their values by reference.
-        impl From<&$number> for Value {
+        impl From<&$number> for MessageArg {
             fn from(number: &$number) -> Self {
                 Self::from(*number)
             }
@@ -121,25 +121,25 @@ macro_rules! numbers {
 
 numbers!(u8, u32, u64, usize);
 
-impl From<&String> for Value {
+impl From<&String> for MessageArg {
     fn from(text: &String) -> Self {
         Self::Text(text.clone())
     }
 }
 
-impl From<String> for Value {
+impl From<String> for MessageArg {
     fn from(text: String) -> Self {
         Self::Text(text)
     }
 }
 
-impl From<&Message> for Value {
+impl From<&Message> for MessageArg {
     fn from(message: &Message) -> Self {
         Self::Message(message.clone())
     }
 }
 
-impl From<Message> for Value {
+impl From<Message> for MessageArg {
     fn from(message: Message) -> Self {
         Self::Message(message)
     }

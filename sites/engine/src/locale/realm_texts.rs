@@ -1,13 +1,13 @@
 //! The texts that administrators change or add: between the configuration, which has each as its Fluent pattern, and files.
 
-use super::catalogue::{Catalogue, KNOWN, Mistake, check, check_brackets};
-use super::{Locales, Texts, Value};
+use super::catalogue::{Catalogue, CatalogueError, KNOWN_KEYS, check, check_brackets};
+use super::{Locales, MessageArg, Texts};
 use fluent_syntax::ast::{Entry, Message, Resource};
-use passquorum_domain::config::languages::OwnTexts;
-use passquorum_domain::config::{Problem, RealmConfig};
+use passquorum_domain::config::languages::CustomTexts;
+use passquorum_domain::config::{ConfigProblem, RealmConfig};
 use passquorum_domain::types::language::Language;
 
-const MAX_CHARACTERS: usize = 2000;
+const MAX_TEXT_LEN: usize = 2000;
 
 /// One message of a file. Its further lines are indented, so a text cannot begin another message.
 fn message(key: &str, text: &str) -> String {
@@ -16,13 +16,13 @@ fn message(key: &str, text: &str) -> String {
 }
 
 /// The texts as a file, without those that this release does not know or must not parse.
-pub fn catalogue(texts: &OwnTexts) -> String {
-    let known = texts.iter().filter(|(key, _)| KNOWN.contains_key(*key));
+pub fn catalogue(texts: &CustomTexts) -> String {
+    let known = texts.iter().filter(|(key, _)| KNOWN_KEYS.contains_key(*key));
     known.map(|(key, text)| message(key, text)).filter(|message| check_brackets(message).is_ok()).collect()
 }
 
 /// The texts of a file, each in one spelling, so that equal ones compare equal.
-fn patterns(source: &str) -> OwnTexts {
+fn patterns(source: &str) -> CustomTexts {
     let pattern = |entry| {
         let Entry::Message::<&str>(message) = entry else { return None };
         let key = message.id.name;
@@ -36,13 +36,13 @@ fn patterns(source: &str) -> OwnTexts {
 
 impl Texts {
     /// The pattern of every text, from the nearest language that has it.
-    pub fn patterns(&self) -> OwnTexts {
+    pub fn patterns(&self) -> CustomTexts {
         self.layers.iter().rev().flat_map(|layer| patterns(&layer.source)).collect()
     }
 }
 
 /// The texts of a file that differ from those that a node has without the realm.
-pub fn differing(file: &str, node: &Locales, language: &Language) -> Result<OwnTexts, Mistake> {
+pub fn differing(file: &str, node: &Locales, language: &Language) -> Result<CustomTexts, CatalogueError> {
     let file = file.replace("\r\n", "\n");
     let usual = node.texts(language).patterns();
     check(&file)?;
@@ -51,13 +51,13 @@ pub fn differing(file: &str, node: &Locales, language: &Language) -> Result<OwnT
 
 /// The names of the values that a text may have.
 pub fn values(key: &str) -> impl Iterator<Item = &'static str> {
-    KNOWN.get(key).into_iter().flatten().map(String::as_str)
+    KNOWN_KEYS.get(key).into_iter().flatten().map(String::as_str)
 }
 
 /// What users read of a text when each value is this number, or why it cannot be used.
 pub fn example(language: &Language, key: &str, text: &str, number: u64) -> Result<String, String> {
-    if text.chars().count() > MAX_CHARACTERS {
-        return Err(format!("use at most {MAX_CHARACTERS} characters"));
+    if text.chars().count() > MAX_TEXT_LEN {
+        return Err(format!("use at most {MAX_TEXT_LEN} characters"));
     }
     if key == "language-name" && (text.contains(['\n', '{']) || text.chars().count() > 40) {
         return Err("use one line of at most 40 characters, without braces".to_owned());
@@ -66,13 +66,13 @@ pub fn example(language: &Language, key: &str, text: &str, number: u64) -> Resul
     check(&source).map_err(|mistake| {
         format!("{}. Write a value as {{ $name }}, and a brace as {{ \"{{\" }}", mistake.why)
     })?;
-    let values: Vec<_> = values(key).map(|name| (name, Value::Number(number))).collect();
+    let values: Vec<_> = values(key).map(|name| (name, MessageArg::Number(number))).collect();
     let said = Catalogue::readable_part(language, &source).say(key, &values, |_| String::new());
     said.ok_or_else(|| "a text cannot refer to another text, a term or a function; write it out".to_owned())
 }
 
 /// The problems of the texts and languages that are new in `next`.
-pub fn problems(present: &RealmConfig, next: &RealmConfig) -> Vec<Problem> {
+pub fn problems(present: &RealmConfig, next: &RealmConfig) -> Vec<ConfigProblem> {
     let before = &present.general.languages;
     let after = &next.general.languages;
     let mut problems = Vec::new();
@@ -81,7 +81,9 @@ pub fn problems(present: &RealmConfig, next: &RealmConfig) -> Vec<Problem> {
         for (key, text) in texts.iter().filter(|(key, text)| old.and_then(|old| old.get(*key)) != Some(text))
         {
             let field = format!("general.languages.texts.{language}.{key}");
-            problems.extend(example(language, key, text, 2).err().map(|message| Problem { field, message }));
+            problems.extend(
+                example(language, key, text, 2).err().map(|message| ConfigProblem { field, message }),
+            );
         }
     }
     let shipped = Locales::built_in().known();
@@ -91,7 +93,7 @@ pub fn problems(present: &RealmConfig, next: &RealmConfig) -> Vec<Problem> {
                 "there are no texts in {language}; add some, or choose from {}",
                 shipped.iter().map(Language::as_str).collect::<Vec<_>>().join(", ")
             );
-            problems.push(Problem { field: "general.languages.offered".to_owned(), message });
+            problems.push(ConfigProblem { field: "general.languages.offered".to_owned(), message });
         }
     }
     problems

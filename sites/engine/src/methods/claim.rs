@@ -1,31 +1,31 @@
 //! A claim to be a user, and what every method does with it: derive secrets, count attempts, use up credentials.
 
 use super::MethodOutcome;
-use super::exchanges::Exchanges;
+use super::exchanges::ExchangeRunner;
 use crate::app::App;
-use crate::attempt::{Attempt, AttemptNames, Claimant, Counted, limits};
-use crate::failure::Failure;
-use crate::locale::{Key, Texts};
+use crate::attempt::{AttemptIds, Claimant, CountedAttempt, UncountedAttempt, limits};
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts};
 use crate::ports::Ports;
-use crate::visitor::origin::Origin;
+use crate::visitor::origin::VisitorOrigin;
 use passquorum_domain::authentication::credential::CredentialUse;
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{CredentialId, ExchangeId, KeyedHash, RequestId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 use zeroize::Zeroizing;
 
-pub struct Claim<'a> {
+pub struct IdentityClaim<'a> {
     pub app: &'a App,
     pub config: &'a RealmConfig,
     /// None for an unknown name, which gets the same pages and never passes.
@@ -38,11 +38,11 @@ pub struct Claim<'a> {
     pub session: String,
     /// When the dialogue ends at the latest.
     pub expires: Timestamp,
-    pub position: Position,
+    pub position: DialogueState,
     pub claimant: Claimant,
     /// The operator who verifies a caller.
     pub operator: Option<Actor>,
-    pub origin: Origin,
+    pub origin: VisitorOrigin,
     /// The id of the request in the log.
     pub request: Uuid,
     /// The note for the audit: name, origin and method.
@@ -61,14 +61,14 @@ pub struct FactorOwner<'a> {
 
 /// Where a dialogue stands. The visitor carries it, sealed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Position {
+pub struct DialogueState {
     /// The number of forms so far.
     pub tries: u32,
     /// The exchange that the present page is about.
     pub pending: Option<ExchangeId>,
 }
 
-impl Position {
+impl DialogueState {
     #[must_use]
     pub fn after(self, turn: &MethodOutcome) -> Self {
         let pending = if let MethodOutcome::Next(pending) = turn { *pending } else { self.pending };
@@ -76,23 +76,23 @@ impl Position {
     }
 }
 
-impl<'a> Claim<'a> {
+impl<'a> IdentityClaim<'a> {
     /// Unpredictable bytes that are the same throughout the dialogue, at every node.
-    pub fn draw(&self, purpose: &str, values: &[&str]) -> Result<[u8; 32], Failure> {
+    pub fn draw(&self, purpose: &str, values: &[&str]) -> Result<[u8; 32], AppError> {
         let data = Zeroizing::new(
             serde_json::to_vec(&("passquorum claim", &self.session, self.subject, purpose, values))
-                .map_err(Failure::internal)?,
+                .map_err(AppError::internal)?,
         );
-        Ok(self.app.ports.vault.keyed_hash(Purpose::Session, &data)?.0)
+        Ok(self.app.ports.vault.keyed_hash(KeyPurpose::Session, &data)?.0)
     }
 
     /// Like [`Self::draw`], but only a repetition of the same form gets the same bytes.
-    pub fn draw_for_form(&self, purpose: &str, values: &[&str]) -> Result<[u8; 32], Failure> {
+    pub fn draw_for_form(&self, purpose: &str, values: &[&str]) -> Result<[u8; 32], AppError> {
         self.draw(&format!("{purpose} {}", self.position.tries), values)
     }
 
     /// The id of the exchange that this form starts with these values.
-    pub fn exchange(&self, purpose: &str, values: &[&str]) -> Result<ExchangeId, Failure> {
+    pub fn exchange(&self, purpose: &str, values: &[&str]) -> Result<ExchangeId, AppError> {
         Ok(ExchangeId(id_of(self.draw_for_form(&format!("exchange {purpose}"), values)?)))
     }
 
@@ -112,8 +112,8 @@ impl<'a> Claim<'a> {
         }
     }
 
-    pub fn exchanges(&self) -> Exchanges<'a> {
-        Exchanges {
+    pub fn exchanges(&self) -> ExchangeRunner<'a> {
+        ExchangeRunner {
             ports: &self.app.ports,
             subject: self.subject,
             actor: self.actor(),
@@ -123,17 +123,17 @@ impl<'a> Claim<'a> {
     }
 
     /// The id of the credential that this dialogue registers.
-    pub fn new_credential(&self) -> Result<CredentialId, Failure> {
+    pub fn new_credential(&self) -> Result<CredentialId, AppError> {
         Ok(CredentialId(id_of(self.draw("credential", &[])?)))
     }
 
     /// The id of a command that the dialogue commits once for these values. The cluster remembers it until the end.
-    pub(super) fn command(&self, purpose: &str, values: &[&str]) -> Result<RequestId, Failure> {
+    pub(super) fn command(&self, purpose: &str, values: &[&str]) -> Result<RequestId, AppError> {
         Ok(RequestId::internal(self.expires, id_of(self.draw(&format!("command {purpose}"), values)?)))
     }
 
     /// The user's account. None for an unknown name.
-    pub async fn record(&self) -> Result<Option<UserRecord>, Failure> {
+    pub async fn record(&self) -> Result<Option<UserRecord>, AppError> {
         let Some(user) = self.user else { return Ok(None) };
         Ok(Some(self.app.ports.directories.open(user.connection).await?.read(user).await?))
     }
@@ -145,20 +145,24 @@ impl<'a> Claim<'a> {
 
     /// Counts an attempt with these values. A repetition of the same form is the same attempt, so the values must contain
     /// everything that decides the result.
-    pub async fn count(&self, method: Option<GuessableMethod>, values: &[&str]) -> Result<Counted, Failure> {
+    pub async fn count(
+        &self,
+        method: Option<GuessableMethod>,
+        values: &[&str],
+    ) -> Result<CountedAttempt, AppError> {
         let source = match self.operator {
             None => Some(
                 limits::count_source(&self.app.ports, self.origin).await?.in_dialogue(self.claimant.dialogue),
             ),
             Some(_) => None,
         };
-        let names = AttemptNames::until(self.expires, self.draw_for_form("attempt", values)?)?;
+        let names = AttemptIds::until(self.expires, self.draw_for_form("attempt", values)?)?;
         self.attempt(method).count(names, source).await
     }
 
-    pub(super) fn attempt(&self, method: Option<GuessableMethod>) -> Attempt<'_> {
+    pub(super) fn attempt(&self, method: Option<GuessableMethod>) -> UncountedAttempt<'_> {
         let Self { app, config, claimant, .. } = *self;
-        Attempt { app, config, claimant, method, operator: self.operator.clone(), note: &self.note }
+        UncountedAttempt { app, config, claimant, method, operator: self.operator.clone(), note: &self.note }
     }
 
     /// Whether messages count against an allowance that no stranger can use up.
@@ -167,7 +171,7 @@ impl<'a> Claim<'a> {
     }
 
     /// Commits that an attempt was right.
-    pub async fn passed(&self, counted: &Counted) -> MethodOutcome {
+    pub async fn passed(&self, counted: &CountedAttempt) -> MethodOutcome {
         // The proof is used up, so the user could not try again. An attempt that stays counted does no harm.
         if let Err(failure) = counted.decide(&self.app.ports, true).await {
             tracing::warn!(%failure, "could not take back an attempt that was right");
@@ -178,10 +182,10 @@ impl<'a> Claim<'a> {
     /// Commits that an attempt was wrong, and says so at a field. Fails if it was the last one before the lock.
     pub async fn failed(
         &self,
-        counted: &Counted,
+        counted: &CountedAttempt,
         field: &str,
-        message: Key,
-    ) -> Result<MethodOutcome, Failure> {
+        message: MessageKey,
+    ) -> Result<MethodOutcome, AppError> {
         let ports = &self.app.ports;
         counted.decide(ports, false).await?;
         let policy = self.claimant.policy.and_then(|policy| self.config.policy(policy));
@@ -195,11 +199,11 @@ impl<'a> Claim<'a> {
         &self,
         method: Option<GuessableMethod>,
         field: &str,
-        wrong: Key,
+        wrong: MessageKey,
         typed: &str,
         moment: &str,
-        find: impl FnOnce(&State) -> Option<(CredentialId, CredentialUse)>,
-    ) -> Result<MethodOutcome, Failure> {
+        find: impl FnOnce(&RealmState) -> Option<(CredentialId, CredentialUse)>,
+    ) -> Result<MethodOutcome, AppError> {
         let ports = &self.app.ports;
         let request = self.command("use", &[typed])?;
         // One state for both questions: a repetition at another node may use the credential up at any time.

@@ -1,17 +1,17 @@
 //! Adds and removes credentials. Each change takes a permit of the guard.
 
+use super::credential_emails::CredentialOwner;
 use super::credentials::{self, CredentialSummary};
 use super::guard::ChangePermit;
-use super::method_mails::Owner;
-use super::{Claim, MethodOutcome, method_mails, passcodes};
-use crate::failure::Failure;
-use crate::locale::Key;
+use super::{IdentityClaim, MethodOutcome, credential_emails, passcodes};
+use crate::error::AppError;
+use crate::locale::MessageKey;
 use crate::ports::Ports;
 use crate::users::identity;
 use passquorum_domain::authentication::credential::{Credential, CredentialChange, CredentialKind};
-use passquorum_domain::authentication::mail_code::SealedMail;
+use passquorum_domain::authentication::email_code::SealedEmail;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
-use passquorum_domain::mail::MailTemplate;
+use passquorum_domain::email::EmailTemplate;
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
@@ -22,7 +22,7 @@ use passquorum_domain::types::ids::{CredentialId, KeyedHash};
 use serde::Serialize;
 
 /// A credential that a dialogue has checked.
-pub(super) struct New<T> {
+pub(super) struct VerifiedCredential<T> {
     pub(super) kind: CredentialKind,
     pub(super) name: String,
     pub(super) secret: T,
@@ -31,7 +31,7 @@ pub(super) struct New<T> {
     pub(super) codes: Vec<KeyedHash>,
 }
 
-impl<T> New<T> {
+impl<T> VerifiedCredential<T> {
     pub(super) fn of(kind: CredentialKind, name: String, secret: T) -> Self {
         Self { kind, name, secret, counter: 0, drift: 0, codes: Vec::new() }
     }
@@ -39,27 +39,27 @@ impl<T> New<T> {
 
 /// Registers a credential for the claim's user. A repeated form changes nothing.
 pub(super) async fn add<T: Serialize>(
-    claim: &Claim<'_>,
+    claim: &IdentityClaim<'_>,
     permit: &ChangePermit,
-    new: New<T>,
-) -> Result<MethodOutcome, Failure> {
-    let New { kind, name, secret, counter, drift, codes } = new;
+    new: VerifiedCredential<T>,
+) -> Result<MethodOutcome, AppError> {
+    let VerifiedCredential { kind, name, secret, counter, drift, codes } = new;
     let ports = &claim.app.ports;
     let subject = claim.subject;
     let id = claim.new_credential()?;
     let content = credentials::seal(&*ports.vault, subject, id, name, secret)?;
     let credential =
         Credential { id, kind, content, added: ports.now(), last_used: None, counter, drift, codes };
-    let user = claim.user.ok_or_else(|| Failure::new(ErrorCode::SessionExpired))?;
+    let user = claim.user.ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?;
     identity::reserve_key(ports, claim.config, user, subject).await?;
     let policy = claim.claimant.policy.and_then(|policy| claim.config.policy(policy));
-    let owner = Owner { user, subject, policy, language: Some(claim.texts.language()) };
+    let owner = CredentialOwner { user, subject, policy, language: Some(claim.texts.language()) };
     let task = format!("Add method: {kind}");
-    let mails = method_mails::write(ports, &owner, id, kind, MailTemplate::MethodAdded, &task).await?;
+    let mails = credential_emails::write(ports, &owner, id, kind, EmailTemplate::MethodAdded, &task).await?;
     let update = CredentialUpdate { subject, change: CredentialChange::Add(credential), mails };
     match commit(ports, permit, claim.command("add", &[])?, update, &claim.note).await {
         Err(failure) if failure.code == ErrorCode::TooLarge => {
-            return Ok(MethodOutcome::wrong("", Key("credentials-full")));
+            return Ok(MethodOutcome::wrong("", MessageKey("credentials-full")));
         }
         other => other?,
     }
@@ -78,9 +78,9 @@ pub async fn remove(
     permit: &ChangePermit,
     subject: KeyedHash,
     id: CredentialId,
-    mails: Vec<SealedMail>,
+    mails: Vec<SealedEmail>,
     note: &str,
-) -> Result<bool, Failure> {
+) -> Result<bool, AppError> {
     let request = RequestId::internal(ports.now(), fresh_uuid(&*ports.entropy));
     let update = CredentialUpdate { subject, change: CredentialChange::Remove(id), mails };
     match commit(ports, permit, request, update, note).await {
@@ -96,7 +96,7 @@ pub async fn remove(
 struct CredentialUpdate {
     subject: KeyedHash,
     change: CredentialChange,
-    mails: Vec<SealedMail>,
+    mails: Vec<SealedEmail>,
 }
 
 async fn commit(
@@ -105,7 +105,7 @@ async fn commit(
     request: RequestId,
     update: CredentialUpdate,
     note: &str,
-) -> Result<(), Failure> {
+) -> Result<(), AppError> {
     let CredentialUpdate { subject, change, mails } = update;
     let (action, left) = match change {
         change if ports.is_at(FeatureLevel::EIGHTH) => {
@@ -115,7 +115,7 @@ async fn commit(
         CredentialChange::Remove(id) => (Action::RemoveCredential { subject, id }, mails),
     };
     ports.commit_as(request, permit.actor().clone(), action, Some(ports.seal_detail(note)?)).await?;
-    method_mails::queue(ports, permit.actor(), subject, left).await;
+    credential_emails::queue(ports, permit.actor(), subject, left).await;
     Ok(())
 }
 
@@ -123,15 +123,15 @@ async fn commit(
 pub async fn remove_and_notify(
     ports: &Ports,
     permit: &ChangePermit,
-    owner: &Owner<'_>,
+    owner: &CredentialOwner<'_>,
     &CredentialSummary { id, kind, .. }: &CredentialSummary,
     note: &str,
-) -> Result<bool, Failure> {
+) -> Result<bool, AppError> {
     let task = match permit.actor() {
         Actor::User(_) => format!("Remove method: {kind}"),
         Actor::Helpdesk(_) => format!("Helpdesk: remove method: {kind}"),
         _ => format!("Administrator: remove method: {kind}"),
     };
-    let mails = method_mails::write(ports, owner, id, kind, MailTemplate::MethodRemoved, &task).await?;
+    let mails = credential_emails::write(ports, owner, id, kind, EmailTemplate::MethodRemoved, &task).await?;
     remove(ports, permit, owner.subject, id, mails, note).await
 }

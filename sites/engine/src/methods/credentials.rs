@@ -1,27 +1,27 @@
 //! Reads a user's credentials. The sealed content of each is JSON: its name and its secret.
 
-use super::Claim;
-use crate::failure::Failure;
-use crate::locale::{Key, Message, Texts};
+use super::IdentityClaim;
+use crate::error::AppError;
+use crate::locale::{Message, MessageKey, Texts};
 use crate::ports::Ports;
-use crate::visitor::Form;
-use crate::visitor::step_form::{Field, Typing};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{StepField, TextInputKind};
 use passquorum_domain::authentication::credential::{Credential, CredentialKind};
 use passquorum_domain::ports::Vault;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::{CredentialId, KeyedHash};
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 /// The field in which a user names a credential.
-pub(crate) const NAME: &str = "name";
-const LONGEST_NAME: u32 = 60;
+pub(crate) const NAME_FIELD: &str = "name";
+const MAX_NAME_LEN: u32 = 60;
 
 #[derive(Serialize, Deserialize)]
-struct Content<T> {
+struct CredentialPayload<T> {
     name: String,
     secret: T,
 }
@@ -33,9 +33,10 @@ pub fn seal<T: Serialize>(
     id: CredentialId,
     name: String,
     secret: T,
-) -> Result<Sealed, Failure> {
-    let clear = Zeroizing::new(serde_json::to_vec(&Content { name, secret }).map_err(Failure::internal)?);
-    Ok(vault.seal(Purpose::Credential, &Credential::context(subject, id), &clear)?)
+) -> Result<Sealed, AppError> {
+    let clear =
+        Zeroizing::new(serde_json::to_vec(&CredentialPayload { name, secret }).map_err(AppError::internal)?);
+    Ok(vault.seal(KeyPurpose::Credential, &Credential::context(subject, id), &clear)?)
 }
 
 /// A credential as its user, the helpdesk and administrators see it.
@@ -55,9 +56,9 @@ fn open<T: DeserializeOwned>(
     ports: &Ports,
     subject: KeyedHash,
     credential: &Credential,
-) -> Option<Content<T>> {
+) -> Option<CredentialPayload<T>> {
     let context = Credential::context(subject, credential.id);
-    let clear = ports.vault.open(Purpose::Credential, &context, &credential.content);
+    let clear = ports.vault.open(KeyPurpose::Credential, &context, &credential.content);
     let clear =
         clear.inspect_err(|error| tracing::warn!(%error, id = %credential.id, "cannot open a credential"));
     serde_json::from_slice(&clear.ok()?).ok()
@@ -65,8 +66,8 @@ fn open<T: DeserializeOwned>(
 
 /// A user's credentials of one kind, with their secrets.
 pub(super) fn secrets<'s, T: DeserializeOwned>(
-    claim: &Claim<'_>,
-    state: &'s State,
+    claim: &IdentityClaim<'_>,
+    state: &'s RealmState,
     kind: CredentialKind,
 ) -> Vec<(&'s Credential, T)> {
     secrets_of(&claim.app.ports, claim.subject, state, kind)
@@ -75,7 +76,7 @@ pub(super) fn secrets<'s, T: DeserializeOwned>(
 pub(super) fn secrets_of<'s, T: DeserializeOwned>(
     ports: &Ports,
     subject: KeyedHash,
-    state: &'s State,
+    state: &'s RealmState,
     kind: CredentialKind,
 ) -> Vec<(&'s Credential, T)> {
     let with_secret = |credential| Some((credential, open(ports, subject, credential)?.secret));
@@ -83,12 +84,12 @@ pub(super) fn secrets_of<'s, T: DeserializeOwned>(
 }
 
 /// Whether a user has a usable credential of this kind.
-pub fn has(state: &State, subject: KeyedHash, kind: CredentialKind) -> bool {
+pub fn has(state: &RealmState, subject: KeyedHash, kind: CredentialKind) -> bool {
     state.credentials(subject).any(|credential| credential.kind == kind && credential.is_usable())
 }
 
 /// A user's credentials by kind, the oldest first.
-pub fn list(ports: &Ports, state: &State, subject: KeyedHash) -> Vec<CredentialSummary> {
+pub fn list(ports: &Ports, state: &RealmState, subject: KeyedHash) -> Vec<CredentialSummary> {
     let listed = |credential: &Credential| CredentialSummary {
         id: credential.id,
         kind: credential.kind,
@@ -102,24 +103,25 @@ pub fn list(ports: &Ports, state: &State, subject: KeyedHash) -> Vec<CredentialS
     all
 }
 
-pub(super) fn name_field(texts: &Texts) -> Field {
-    let field = Field::typed(NAME, texts.text("credential-name"), Typing::Words).long(None, LONGEST_NAME);
-    Field { is_required: false, hints: vec![texts.text("credential-name-hint")], ..field }
+pub(super) fn name_field(texts: &Texts) -> StepField {
+    let field = StepField::typed(NAME_FIELD, texts.text("credential-name"), TextInputKind::Words)
+        .long(None, MAX_NAME_LEN);
+    StepField { is_required: false, hints: vec![texts.text("credential-name-hint")], ..field }
 }
 
 /// The name that the user typed, on one line and cut to its greatest length.
-pub(super) fn typed_name(form: &Form) -> String {
-    let words: Vec<_> = form.text(NAME).unwrap_or("").split_whitespace().collect();
-    words.join(" ").chars().filter(|letter| !letter.is_control()).take(LONGEST_NAME as usize).collect()
+pub(super) fn typed_name(form: &FormData) -> String {
+    let words: Vec<_> = form.text(NAME_FIELD).unwrap_or("").split_whitespace().collect();
+    words.join(" ").chars().filter(|letter| !letter.is_control()).take(MAX_NAME_LEN as usize).collect()
 }
 
 /// What users call a kind of credential.
-pub fn title(kind: CredentialKind) -> Key {
+pub fn title(kind: CredentialKind) -> MessageKey {
     match kind {
-        CredentialKind::App => Key("credential-app"),
-        CredentialKind::Passkey => Key("credential-passkey"),
-        CredentialKind::Phone => Key("credential-phone"),
-        CredentialKind::RecoveryCodes => Key("credential-recovery-codes"),
+        CredentialKind::App => MessageKey("credential-app"),
+        CredentialKind::Passkey => MessageKey("credential-passkey"),
+        CredentialKind::Phone => MessageKey("credential-phone"),
+        CredentialKind::RecoveryCodes => MessageKey("credential-recovery-codes"),
     }
 }
 
@@ -141,7 +143,7 @@ impl CredentialSummary {
     /// What distinguishes it from others of its kind.
     pub fn called(&self) -> Message {
         match self.kind {
-            CredentialKind::RecoveryCodes => Key("recovery-codes-left").with("count", self.codes),
+            CredentialKind::RecoveryCodes => MessageKey("recovery-codes-left").with("count", self.codes),
             kind if self.name.is_empty() => title(kind).into(),
             _ => self.name.clone().into(),
         }
@@ -150,8 +152,8 @@ impl CredentialSummary {
     /// When it was added and last used.
     pub fn history(&self) -> Message {
         match self.last_used {
-            Some(used) => Key("credential-used").with("added", self.added).with("used", used),
-            None => Key("credential-unused").with("added", self.added),
+            Some(used) => MessageKey("credential-used").with("added", self.added).with("used", used),
+            None => MessageKey("credential-unused").with("added", self.added),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Does the work of an exchange at most once over all nodes, and hands its result to every request that asks.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::locale::text;
 use crate::ports::Ports;
 use passquorum_domain::authentication::exchange::ExchangeKind;
@@ -8,7 +8,7 @@ use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ExchangeId, KeyedHash};
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -17,10 +17,10 @@ use tokio::time::Instant;
 use zeroize::Zeroizing;
 
 /// How often a waiting request looks at this node's state.
-const LOOK: Duration = Duration::from_millis(10);
+const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// The exchanges for one user.
-pub struct Exchanges<'a> {
+pub struct ExchangeRunner<'a> {
     pub ports: &'a Ports,
     pub subject: KeyedHash,
     pub actor: Actor,
@@ -30,9 +30,9 @@ pub struct Exchanges<'a> {
     pub until: Timestamp,
 }
 
-impl Exchanges<'_> {
+impl ExchangeRunner<'_> {
     /// Commits the beginning. Returns false if an earlier request has begun this exchange.
-    pub async fn begin(&self, id: ExchangeId, kind: ExchangeKind) -> Result<bool, Failure> {
+    pub async fn begin(&self, id: ExchangeId, kind: ExchangeKind) -> Result<bool, AppError> {
         let ports = self.ports;
         let life = self.until.since(ports.now());
         let action = Action::BeginExchange { subject: self.subject, id, kind, life };
@@ -41,7 +41,7 @@ impl Exchanges<'_> {
             Err(failure) if failure.code == ErrorCode::TicketUsed => Ok(false),
             Err(failure) if failure.code == ErrorCode::Locked => {
                 let wait = failure.until.map(|until| until.since(ports.now()));
-                Err(Failure::new(ErrorCode::ServiceFailed).saying(text::too_many_codes(wait)))
+                Err(AppError::new(ErrorCode::ServiceFailed).saying(text::too_many_codes(wait)))
             }
             Err(failure) => Err(failure),
         }
@@ -54,7 +54,7 @@ impl Exchanges<'_> {
         id: ExchangeId,
         kind: ExchangeKind,
         work: impl Future<Output = Result<T, String>> + Send + 'static,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), AppError> {
         if !self.begin(id, kind).await? {
             return Ok(());
         }
@@ -72,7 +72,7 @@ impl Exchanges<'_> {
 
     /// The result, for which it waits until `patience` has passed since the beginning. Fails with [`ErrorCode::ServiceFailed`] if
     /// the work failed, or if its node died.
-    pub async fn result<T: DeserializeOwned>(&self, id: ExchangeId, patience: Span) -> Result<T, Failure> {
+    pub async fn result<T: DeserializeOwned>(&self, id: ExchangeId, patience: Span) -> Result<T, AppError> {
         self.result_within(id, patience, patience).await?.ok_or_else(no_result)
     }
 
@@ -82,11 +82,11 @@ impl Exchanges<'_> {
         id: ExchangeId,
         patience: Span,
         wait: Span,
-    ) -> Result<Option<T>, Failure> {
+    ) -> Result<Option<T>, AppError> {
         let ports = self.ports;
         let mut state = ports.current().await?;
         let begun =
-            state.exchange(self.subject, id).ok_or_else(|| Failure::new(ErrorCode::SessionExpired))?.begun;
+            state.exchange(self.subject, id).ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?.begun;
         let left = begun.plus(patience).since(ports.now());
         let deadline = Instant::now() + Duration::from_millis(left.min(wait).0);
         loop {
@@ -98,14 +98,14 @@ impl Exchanges<'_> {
             if Instant::now() >= deadline {
                 return if left > wait { Ok(None) } else { Err(no_result()) };
             }
-            tokio::time::sleep(LOOK).await;
+            tokio::time::sleep(POLL_INTERVAL).await;
             state = ports.consensus.local();
         }
     }
 }
 
-fn no_result() -> Failure {
-    Failure::new(ErrorCode::ServiceFailed).because("the node that asked gave no result")
+fn no_result() -> AppError {
+    AppError::new(ErrorCode::ServiceFailed).because("the node that asked gave no result")
 }
 
 async fn end<T: Serialize>(
@@ -115,19 +115,19 @@ async fn end<T: Serialize>(
     kind: ExchangeKind,
     result: Result<T, String>,
     note: &str,
-) -> Result<(), Failure> {
+) -> Result<(), AppError> {
     if let Err(cause) = &result {
         tracing::warn!(cause, "an outside service gave no usable answer");
         let event = AuditEvent::ExchangeFailed(kind);
         ports.record(Actor::Realm, event, Some(subject), &format!("{note}: {cause}")).await?;
     }
-    let clear = Zeroizing::new(serde_json::to_vec(&result).map_err(Failure::internal)?);
-    let result = ports.vault.seal(Purpose::Exchange, id.0.as_bytes(), &clear)?;
+    let clear = Zeroizing::new(serde_json::to_vec(&result).map_err(AppError::internal)?);
+    let result = ports.vault.seal(KeyPurpose::Exchange, id.0.as_bytes(), &clear)?;
     ports.commit(Actor::Realm, Action::EndExchange { subject, id, result }).await.map(drop)
 }
 
-fn opened<T: DeserializeOwned>(ports: &Ports, id: ExchangeId, sealed: &Sealed) -> Result<T, Failure> {
-    let clear = ports.vault.open(Purpose::Exchange, id.0.as_bytes(), sealed)?;
-    let result: Result<T, String> = serde_json::from_slice(&clear).map_err(Failure::internal)?;
-    result.map_err(|cause| Failure::new(ErrorCode::ServiceFailed).because(cause))
+fn opened<T: DeserializeOwned>(ports: &Ports, id: ExchangeId, sealed: &Sealed) -> Result<T, AppError> {
+    let clear = ports.vault.open(KeyPurpose::Exchange, id.0.as_bytes(), sealed)?;
+    let result: Result<T, String> = serde_json::from_slice(&clear).map_err(AppError::internal)?;
+    result.map_err(|cause| AppError::new(ErrorCode::ServiceFailed).because(cause))
 }

@@ -1,13 +1,13 @@
 //! Whether a user has a factor: the one answer for the guard, the registration, the move from questions, verdicts and reports.
 
 use super::{FactorOwner, credential_of, credentials, method};
-use crate::failure::Failure;
+use crate::error::AppError;
 use passquorum_domain::authentication::credential::Credential;
 use passquorum_domain::config::factors::FactorSettings;
-use passquorum_domain::planted::{self, Plant};
+use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::KeyedHash;
 
 /// Only a visitor who has passed a proof may learn it.
@@ -18,7 +18,7 @@ pub(crate) enum FactorStatus {
     /// The user had one and can use none now. They need a passcode.
     Lost,
     /// Never empty.
-    Held(Vec<Factor>),
+    Available(Vec<Factor>),
 }
 
 impl FactorStatus {
@@ -26,24 +26,24 @@ impl FactorStatus {
     /// the realm cannot know who holds a token.
     pub(crate) async fn read(
         owner: FactorOwner<'_>,
-        state: &State,
+        state: &RealmState,
         settings: &FactorSettings,
         policy: &ManagementPolicy,
         staff_factors: &[Factor],
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, AppError> {
         let mut held = Vec::new();
         for factor in settings.available() {
             let is_stored = credential_of(&factor, settings)
                 .is_some_and(|kind| credentials::has(state, owner.subject, kind));
             let is_accepted = policy.factors().chain(staff_factors).any(|accepted| *accepted == factor);
             let method = method(&factor, settings)?;
-            let is_outside = method.is_outside_factor() && !planted::on(Plant::IgnoreOutsideFactors);
+            let is_outside = method.is_outside_factor() && !planted::on(PlantedBug::IgnoreOutsideFactors);
             if is_stored || (is_accepted && is_outside && method.is_registered(owner).await?) {
                 held.push(factor);
             }
         }
         Ok(if !held.is_empty() {
-            Self::Held(held)
+            Self::Available(held)
         } else if state.ever_had_factor(owner.subject) {
             Self::Lost
         } else {
@@ -53,7 +53,7 @@ impl FactorStatus {
 
     pub(crate) fn held(&self) -> &[Factor] {
         match self {
-            Self::Held(factors) => factors,
+            Self::Available(factors) => factors,
             Self::NeverHad | Self::Lost => &[],
         }
     }
@@ -61,7 +61,7 @@ impl FactorStatus {
 
 /// The estimate for counts, which cannot ask the directory about each user: everybody holds a factor that users do not register.
 pub(crate) fn is_presumed_held(
-    state: &State,
+    state: &RealmState,
     settings: &FactorSettings,
     subject: KeyedHash,
     factor: &Factor,
@@ -69,9 +69,9 @@ pub(crate) fn is_presumed_held(
     credential_of(factor, settings).is_none_or(|kind| credentials::has(state, subject, kind))
 }
 
-/// The estimate of [`FactorStatus::Held`] for counts.
+/// The estimate of [`FactorStatus::Available`] for counts.
 pub(crate) fn is_any_presumed_held(
-    state: &State,
+    state: &RealmState,
     settings: &FactorSettings,
     subject: KeyedHash,
     policy: &ManagementPolicy,

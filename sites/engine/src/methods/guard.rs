@@ -3,15 +3,15 @@
 //! The functions that write these take a [`ChangePermit`], which only this module creates. Invariants: a user who ever had a factor gets
 //! none before they have shown one in this run, or a passcode; where a passkey is demanded and they have one, no other factor counts.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::methods::factor_status::FactorStatus;
-use crate::methods::{Claim, credentials};
-use crate::users::standing::{self, Standing};
+use crate::methods::{IdentityClaim, credentials};
+use crate::users::standing::{self, UserStanding};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::workflow::{Activity, AuthenticationMethod, Factor, Strength};
+use passquorum_domain::policy::workflow::{Activity, AuthenticationMethod, Factor, MethodStrength};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
@@ -25,7 +25,7 @@ pub struct ChangePermit {
 
 impl ChangePermit {
     /// The permit of an operator, an administrator, an API token or the realm, whose role the caller has checked.
-    pub fn of_staff(actor: &Actor) -> Result<Self, Failure> {
+    pub fn of_staff(actor: &Actor) -> Result<Self, AppError> {
         match actor {
             Actor::Realm
             | Actor::LocalOperator(_)
@@ -33,7 +33,7 @@ impl ChangePermit {
             | Actor::Helpdesk(_)
             | Actor::Administrator(_) => Ok(Self { actor: actor.clone(), run: None }),
             Actor::JoinToken(_) | Actor::Anonymous | Actor::User(_) => {
-                Err(Failure::new(ErrorCode::Forbidden))
+                Err(AppError::new(ErrorCode::Forbidden))
             }
         }
     }
@@ -58,44 +58,45 @@ impl ChangePermit {
 pub(crate) struct RunProofs {
     pub(crate) run: SessionId,
     /// The strongest method so far.
-    pub(crate) strength: Strength,
+    pub(crate) strength: MethodStrength,
     pub(crate) has_passcode: bool,
 }
 
-pub(crate) enum Clearance {
+pub(crate) enum GuardDecision {
     Granted(ChangePermit),
     /// The user has to show one of these factors first. Without any, only a passcode helps.
-    Confirm(Vec<Factor>),
+    NeedsConfirmation(Vec<Factor>),
 }
 
 /// Decides whether the user of a run may change their methods now. Every request asks again: they may have registered elsewhere meanwhile.
 pub(crate) async fn check(
-    claim: &Claim<'_>,
+    claim: &IdentityClaim<'_>,
     policy: &ManagementPolicy,
-    standing: Standing,
+    standing: UserStanding,
     proofs: RunProofs,
-) -> Result<Clearance, Failure> {
+) -> Result<GuardDecision, AppError> {
     let ports = &claim.app.ports;
     let config = claim.config;
     let subject = claim.subject;
     let user =
-        claim.user.filter(|_| !claim.is_stranger).ok_or_else(|| Failure::new(ErrorCode::SessionExpired))?;
-    let granted = Clearance::Granted(ChangePermit { actor: Actor::User(subject), run: Some(proofs.run) });
+        claim.user.filter(|_| !claim.is_stranger).ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?;
+    let granted = GuardDecision::Granted(ChangePermit { actor: Actor::User(subject), run: Some(proofs.run) });
     let state = ports.current().await?;
     let new = claim.new_credential()?;
     // A repeated form finds the credential that it has added, which counts as shown.
     let added = state.credentials(subject).find(|credential| credential.id == new);
-    let strength = added.map_or(proofs.strength, |added| proofs.strength.max(Strength::of_kind(added.kind)));
-    if proofs.has_passcode || strength == Strength::PhishingResistant {
+    let strength =
+        added.map_or(proofs.strength, |added| proofs.strength.max(MethodStrength::of_kind(added.kind)));
+    if proofs.has_passcode || strength == MethodStrength::PhishingResistant {
         return Ok(granted);
     }
     let of_staff = standing.second_factors(config);
     if credentials::has(&state, subject, CredentialKind::Passkey)
         && (of_staff == [Factor::Passkey] || demands_passkey(claim, policy, user).await?)
     {
-        return Ok(Clearance::Confirm(vec![Factor::Passkey]));
+        return Ok(GuardDecision::NeedsConfirmation(vec![Factor::Passkey]));
     }
-    if strength == Strength::Strong {
+    if strength == MethodStrength::Strong {
         return Ok(granted);
     }
     let settings = &config.general.factors;
@@ -104,22 +105,23 @@ pub(crate) async fn check(
     Ok(if status == FactorStatus::NeverHad && !needs_passcode {
         granted
     } else {
-        Clearance::Confirm(status.held().to_vec())
+        GuardDecision::NeedsConfirmation(status.held().to_vec())
     })
 }
 
 /// Whether the user cannot pass some step of the policy without a passkey.
 async fn demands_passkey(
-    claim: &Claim<'_>,
+    claim: &IdentityClaim<'_>,
     policy: &ManagementPolicy,
     user: &UserRef,
-) -> Result<bool, Failure> {
+) -> Result<bool, AppError> {
     let listed = policy.method_choice().map(Activity::AuthenticationMethods);
     let steps = policy.enabled_activities().chain(&listed);
     for activity in steps.filter(|step| step.factors().any(|one| *one == Factor::Passkey)) {
         let Activity::AuthenticationMethods(choice) = activity else { return Ok(true) };
         let strengths = choice.offered.iter().map(AuthenticationMethod::strength);
-        let others: Vec<_> = strengths.filter(|strength| *strength < Strength::PhishingResistant).collect();
+        let others: Vec<_> =
+            strengths.filter(|strength| *strength < MethodStrength::PhishingResistant).collect();
         let privileged = standing::privileged_needs(&claim.app.ports, claim.config, user, choice).await?;
         if privileged.unwrap_or(choice.needs).missing(&others) > 0 {
             return Ok(true);

@@ -2,51 +2,52 @@
 //!
 //! The link says nothing about the user. The code is redeemed and its owner is looked up for every name, known or not.
 
-use super::openid::{LINK, RETURNED, RealmIssuer, Refused};
-use super::{Claim, Dialogue, FactorOwner, KIND, Method, MethodOutcome};
-use crate::failure::Failure;
-use crate::locale::{Key, Texts};
+use super::openid::{ISSUER_LINK_FIELD, IssuerRefusal, RETURN_URL_FIELD, RealmIssuer};
+use super::{AUTH_FORM_KIND, FactorMethod, FactorOwner, IdentityClaim, MethodDialogue, MethodOutcome};
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts};
 use crate::users::UserMatch;
-use crate::visitor::Form;
-use crate::visitor::step_form::{Field, InputKind, Paragraph, StepForm};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{InputKind, Paragraph, StepField, StepForm};
 use async_trait::async_trait;
-use passquorum_domain::config::factors::Issuer;
+use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::policy::workflow::UserAttribute;
-use passquorum_factors::openid::Flow;
+use passquorum_factors::openid::AuthorizationFlow;
 
-pub(super) struct OutsideIdentity<'s>(pub(super) RealmIssuer<'s>);
+pub(super) struct OpenIdMethod<'s>(pub(super) RealmIssuer<'s>);
 
-impl OutsideIdentity<'_> {
+impl OpenIdMethod<'_> {
     /// Each form has a flow of its own, so a link works for one attempt.
-    fn flow(&self, claim: &Claim<'_>) -> Result<Flow, Failure> {
+    fn flow(&self, claim: &IdentityClaim<'_>) -> Result<AuthorizationFlow, AppError> {
         let issuer = self.0.issuer;
-        Ok(Flow::fresh(claim.draw_for_form("identity", &[issuer.url.as_str(), &issuer.client])?))
+        Ok(AuthorizationFlow::fresh(claim.draw_for_form("identity", &[issuer.url.as_str(), &issuer.client])?))
     }
 
     fn page(&self, texts: &Texts) -> StepForm {
-        StepForm::new(KIND, self.0.says(Key("identity-title"), texts), texts)
+        StepForm::new(AUTH_FORM_KIND, self.0.says(MessageKey("identity-title"), texts), texts)
     }
 
     fn page_with(&self, link: String, texts: &Texts) -> StepForm {
-        let field = Field::new(LINK, self.0.says(Key("identity-go"), texts), InputKind::Link);
+        let field =
+            StepField::new(ISSUER_LINK_FIELD, self.0.says(MessageKey("identity-go"), texts), InputKind::Link);
         self.page(texts)
             .saying(Paragraph::soft([texts.text("identity-lead")]))
-            .asking([Field { value: link, is_required: false, ..field }])
+            .asking([StepField { value: link, is_required: false, ..field }])
             .ending_with([])
     }
 }
 
 #[async_trait]
-impl Method for OutsideIdentity<'_> {
+impl FactorMethod for OpenIdMethod<'_> {
     fn label(&self, texts: &Texts) -> String {
-        self.0.says(Key("method-identity"), texts)
+        self.0.says(MessageKey("method-identity"), texts)
     }
 
     fn preview(&self, texts: &Texts) -> StepForm {
         self.page_with("#".to_owned(), texts)
     }
 
-    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, Failure> {
+    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError> {
         let Some(user) = owner.user else { return Ok(false) };
         // Other attributes can only be searched, so every user may try.
         let Ok(attribute) = self.0.issuer.attribute.parse::<UserAttribute>() else { return Ok(true) };
@@ -56,12 +57,12 @@ impl Method for OutsideIdentity<'_> {
 }
 
 #[async_trait]
-impl Dialogue for OutsideIdentity<'_> {
+impl MethodDialogue for OpenIdMethod<'_> {
     fn is_outside_factor(&self) -> bool {
         true
     }
 
-    async fn form(&self, claim: &Claim<'_>) -> Result<StepForm, Failure> {
+    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;
         Ok(match self.0.link(claim.app, &self.flow(claim)?).await {
             Ok(link) => self.page_with(link, texts),
@@ -69,8 +70,8 @@ impl Dialogue for OutsideIdentity<'_> {
         })
     }
 
-    async fn take(&self, claim: &Claim<'_>, form: &Form) -> Result<MethodOutcome, Failure> {
-        if [RETURNED, "state", "code"].iter().all(|field| form.text(field).is_none()) {
+    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError> {
+        if [RETURN_URL_FIELD, "state", "code"].iter().all(|field| form.text(field).is_none()) {
             return Ok(MethodOutcome::Next(None));
         }
         let grant = match self.0.grant(&self.flow(claim)?, form) {
@@ -81,12 +82,14 @@ impl Dialogue for OutsideIdentity<'_> {
         let exchanges = claim.exchanges();
         let id = claim.exchange("identity", &grant.values())?;
         // A proof needs no groups, so it must not fail for them.
-        let issuer = Issuer { groups_claim: None, ..self.0.issuer.clone() };
+        let issuer = OidcIssuer { groups_claim: None, ..self.0.issuer.clone() };
         let mut at = self.0;
         at.issuer = &issuer;
         let value = match at.redeem(claim.app, &exchanges, id, grant, |identity| identity.value).await? {
             Ok(value) => value,
-            Err(Refused::Away) => return Ok(MethodOutcome::wrong("", Refused::Away.key())),
+            Err(IssuerRefusal::Unreachable) => {
+                return Ok(MethodOutcome::wrong("", IssuerRefusal::Unreachable.key()));
+            }
             Err(refused) => return claim.failed(&counted, "", refused.key()).await,
         };
         let user = claim.user.map(|user| claim.config.user_id(user));
@@ -94,7 +97,7 @@ impl Dialogue for OutsideIdentity<'_> {
             UserMatch::One(owner) if user == Some(claim.config.user_id(owner.user())) => {
                 Ok(claim.passed(&counted).await)
             }
-            _ => claim.failed(&counted, "", Key("identity-of-another")).await,
+            _ => claim.failed(&counted, "", MessageKey("identity-of-another")).await,
         }
     }
 }

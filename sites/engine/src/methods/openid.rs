@@ -4,39 +4,42 @@
 //! Invariant: a node sends a code only after the caller has counted the attempt, and only with a return address of the realm's sites.
 
 use crate::app::App;
-use crate::failure::Failure;
-use crate::locale::{Key, Texts};
-use crate::methods::exchanges::Exchanges;
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts};
+use crate::methods::exchanges::ExchangeRunner;
 use crate::ports::Ports;
 use crate::users;
 use crate::users::UserMatch;
-use crate::visitor::Form;
+use crate::visitor::FormData;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::config::factors::{FactorSettings, Issuer};
+use passquorum_domain::config::factors::{FactorSettings, OidcIssuer};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::address::SiteUrl;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ExchangeId;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
-use passquorum_factors::openid::{Flow, Grant, Identity, Metadata, OpenIdClient, OpenIdError, TIMEOUT};
+use passquorum_factors::openid::{
+    AuthorizationFlow, AuthorizationGrant, IssuerMetadata, OpenIdClient, OpenIdError, OpenIdIdentity,
+    REQUEST_TIMEOUT,
+};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-pub use passquorum_factors::openid::{Return, returning_to};
+pub use passquorum_factors::openid::{AuthorizationResponse, returning_to};
 
 /// The path at each site to which every issuer sends browsers back.
 pub const RETURN_PATH: &str = "/openid/return";
 /// The field of a form that holds the whole URL of a return.
-pub const RETURNED: &str = "returned";
+pub const RETURN_URL_FIELD: &str = "returned";
 /// The name of the link to the issuer among the fields of a step.
-pub const LINK: &str = "issuer";
+pub const ISSUER_LINK_FIELD: &str = "issuer";
 /// The time for three requests to the issuer, and for committing the result.
-const REDEEM_TIMEOUT: Span = Span(4 * TIMEOUT.0);
+const REDEEM_TIMEOUT: Span = Span(4 * REQUEST_TIMEOUT.0);
 
 #[must_use]
 pub fn return_address(site: &SiteUrl) -> String {
@@ -45,13 +48,15 @@ pub fn return_address(site: &SiteUrl) -> String {
 
 /// Why a return from an issuer proves nothing, as far as the visitor learns it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Refused {
+pub(crate) enum IssuerRefusal {
     /// It belongs to another sign-in, or its code is used up.
     Stale,
     /// The user has not signed in there.
     Declined,
-    Away,
-    Clocks,
+    #[serde(rename = "Away")]
+    Unreachable,
+    #[serde(rename = "Clocks")]
+    ClockSkew,
     NotFresh,
     /// The issuer's answer fails a check, or the issuer refuses this realm.
     Unusable,
@@ -59,28 +64,28 @@ pub(crate) enum Refused {
     Weak,
 }
 
-impl Refused {
+impl IssuerRefusal {
     fn of(error: &OpenIdError) -> Self {
         match error {
             OpenIdError::State | OpenIdError::Nonce | OpenIdError::CodeRefused => Self::Stale,
             OpenIdError::Declined(_) => Self::Declined,
-            OpenIdError::Away(..) | OpenIdError::Status(..) => Self::Away,
-            OpenIdError::Clocks(_) | OpenIdError::Expired(_) => Self::Clocks,
+            OpenIdError::Unreachable(..) | OpenIdError::Status(..) => Self::Unreachable,
+            OpenIdError::ClockSkew(_) | OpenIdError::Expired(_) => Self::ClockSkew,
             OpenIdError::NotFresh(_) => Self::NotFresh,
-            OpenIdError::NotAssured(..) => Self::Weak,
+            OpenIdError::InsufficientAssurance(..) => Self::Weak,
             _ => Self::Unusable,
         }
     }
 
-    pub(crate) fn key(self) -> Key {
+    pub(crate) fn key(self) -> MessageKey {
         match self {
-            Self::Stale => Key("identity-stale"),
-            Self::Declined => Key("identity-declined"),
-            Self::Away => Key("identity-away"),
-            Self::Clocks => Key("identity-clocks"),
-            Self::NotFresh => Key("identity-not-fresh"),
-            Self::Unusable => Key("identity-unusable"),
-            Self::Weak => Key("identity-weak"),
+            Self::Stale => MessageKey("identity-stale"),
+            Self::Declined => MessageKey("identity-declined"),
+            Self::Unreachable => MessageKey("identity-away"),
+            Self::ClockSkew => MessageKey("identity-clocks"),
+            Self::NotFresh => MessageKey("identity-not-fresh"),
+            Self::Unusable => MessageKey("identity-unusable"),
+            Self::Weak => MessageKey("identity-weak"),
         }
     }
 }
@@ -88,7 +93,7 @@ impl Refused {
 /// One of the realm's issuers.
 #[derive(Clone, Copy)]
 pub(crate) struct RealmIssuer<'s> {
-    pub(crate) issuer: &'s Issuer,
+    pub(crate) issuer: &'s OidcIssuer,
     settings: &'s FactorSettings,
     /// The site to which browsers return, unless the page names another.
     first: &'s SiteUrl,
@@ -100,31 +105,37 @@ impl<'s> RealmIssuer<'s> {
     }
 
     /// A text with the issuer's label in it.
-    pub(crate) fn says(self, key: Key, texts: &Texts) -> String {
+    pub(crate) fn says(self, key: MessageKey, texts: &Texts) -> String {
         texts.say(&key.with("issuer", texts.written(&self.issuer.label)))
     }
 
-    pub(crate) async fn metadata(self, app: &App) -> Result<Arc<Metadata>, Failure> {
-        let away = |cause| Failure::new(ErrorCode::ServiceFailed).saying(Refused::Away.key()).because(cause);
+    pub(crate) async fn metadata(self, app: &App) -> Result<Arc<IssuerMetadata>, AppError> {
+        let away = |cause| {
+            AppError::new(ErrorCode::ServiceFailed).saying(IssuerRefusal::Unreachable.key()).because(cause)
+        };
         app.discoveries.of(&app.ports, self.issuer).await.map_err(away)
     }
 
-    pub(crate) async fn link(self, app: &App, flow: &Flow) -> Result<String, Failure> {
+    pub(crate) async fn link(self, app: &App, flow: &AuthorizationFlow) -> Result<String, AppError> {
         Ok(flow.link(&*self.metadata(app).await?, self.issuer, &return_address(self.first)))
     }
 
     /// The code that a form brings for this flow: in the whole URL, or in the fields `code`, `state` and `iss`.
-    pub(crate) fn grant(self, flow: &Flow, form: &Form) -> Result<Grant, Refused> {
-        let returned = match form.text(RETURNED) {
-            Some(url) => Return::parse(url),
-            None => Return::of(&return_address(self.first), |name| form.text(name)),
+    pub(crate) fn grant(
+        self,
+        flow: &AuthorizationFlow,
+        form: &FormData,
+    ) -> Result<AuthorizationGrant, IssuerRefusal> {
+        let returned = match form.text(RETURN_URL_FIELD) {
+            Some(url) => AuthorizationResponse::parse(url),
+            None => AuthorizationResponse::of(&return_address(self.first), |name| form.text(name)),
         };
         if !self.settings.sites.iter().any(|site| return_address(site) == returned.address()) {
-            return Err(Refused::Stale);
+            return Err(IssuerRefusal::Stale);
         }
         flow.accept(returned).map_err(|cause| {
             tracing::info!(issuer = self.issuer.name.as_str(), %cause, "a return from an identity provider brings no code");
-            Refused::of(&cause)
+            IssuerRefusal::of(&cause)
         })
     }
 
@@ -132,14 +143,14 @@ impl<'s> RealmIssuer<'s> {
     pub(crate) async fn redeem<T: Serialize + DeserializeOwned + Send + 'static>(
         self,
         app: &App,
-        exchanges: &Exchanges<'_>,
+        exchanges: &ExchangeRunner<'_>,
         id: ExchangeId,
-        grant: Grant,
-        keep: impl FnOnce(Identity) -> T + Send + 'static,
-    ) -> Result<Result<T, Refused>, Failure> {
+        grant: AuthorizationGrant,
+        keep: impl FnOnce(OpenIdIdentity) -> T + Send + 'static,
+    ) -> Result<Result<T, IssuerRefusal>, AppError> {
         let ports = app.ports.clone();
         let issuer = self.issuer.clone();
-        let open = |sealed| ports.vault.open(Purpose::ServiceSecret, &issuer.context(), sealed);
+        let open = |sealed| ports.vault.open(KeyPurpose::ServiceSecret, &issuer.context(), sealed);
         let secret = issuer.secret.as_ref().map(open).transpose()?;
         let discoveries = app.discoveries.clone();
         let subject = exchanges.subject;
@@ -160,7 +171,7 @@ impl<'s> RealmIssuer<'s> {
                 .record(Actor::Realm, event, Some(subject), &note)
                 .await
                 .map_err(|failure| failure.to_string())?;
-            Ok(Err(Refused::of(&cause)))
+            Ok(Err(IssuerRefusal::of(&cause)))
         };
         exchanges.start(id, ExchangeKind::Identity, work).await?;
         exchanges.result(id, REDEEM_TIMEOUT).await
@@ -172,7 +183,7 @@ impl<'s> RealmIssuer<'s> {
         ports: &Ports,
         config: &RealmConfig,
         value: String,
-    ) -> Result<UserMatch, Failure> {
+    ) -> Result<UserMatch, AppError> {
         let name = LoginName::Value { domain: None, attribute: self.issuer.attribute.clone(), value };
         Ok(users::find(ports, config, &name).await?)
     }

@@ -1,18 +1,18 @@
 //! Generates, assigns and withdraws passcodes. Only a keyed hash goes into the log.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::authentication::passcode::{Passcode, PasscodeText};
 use passquorum_domain::authentication::revocation::PasswordDate;
 use passquorum_domain::directory::UserRecord;
 use passquorum_domain::ports::VaultError;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use zeroize::Zeroizing;
 
@@ -35,7 +35,7 @@ pub fn secret(
     // No passcode has a space.
     let suffix: &[u8] = if source == PasscodeSource::Administrator { b" by an administrator" } else { b"" };
     let data = Zeroizing::new([subject.0.as_slice(), text.expose().as_bytes(), suffix].concat());
-    ports.vault.keyed_hash(Purpose::Passcode, &data)
+    ports.vault.keyed_hash(KeyPurpose::Passcode, &data)
 }
 
 /// A passcode that is not assigned yet.
@@ -51,7 +51,7 @@ impl NewPasscode {
         source: PasscodeSource,
         subject: KeyedHash,
         length: usize,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, AppError> {
         let mut random = Zeroizing::new([0; PasscodeText::MAX_LENGTH]);
         ports.entropy.fill(&mut *random);
         let text = PasscodeText::made_of(&random, length);
@@ -75,12 +75,22 @@ impl NewPasscode {
 }
 
 /// The passcode that a user can still use, whose password has this date.
-pub fn valid(state: &State, subject: KeyedHash, password: PasswordDate, now: Timestamp) -> Option<&Passcode> {
+pub fn valid(
+    state: &RealmState,
+    subject: KeyedHash,
+    password: PasswordDate,
+    now: Timestamp,
+) -> Option<&Passcode> {
     state.passcode(subject, now).filter(|passcode| passcode.survives(password))
 }
 
 /// Withdraws a user's passcode. Returns false if they have none.
-pub async fn withdraw(ports: &Ports, actor: &Actor, subject: KeyedHash, note: &str) -> Result<bool, Failure> {
+pub async fn withdraw(
+    ports: &Ports,
+    actor: &Actor,
+    subject: KeyedHash,
+    note: &str,
+) -> Result<bool, AppError> {
     let state = ports.current().await?;
     let Some(&Passcode { secret, .. }) = state.passcode(subject, ports.now()) else { return Ok(false) };
     // Below feature level 8 only its use removes a passcode.

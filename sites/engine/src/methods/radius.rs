@@ -3,80 +3,80 @@
 //! Every form is an attempt, since a challenge may be the server's reply to a wrong guess. The dialogue's attempts are taken back
 //! together when the server accepts. A challenge is answered once, at the server that gave it.
 
+mod push_approval;
 mod servers;
-mod waiting;
 
-use super::{Claim, Dialogue, FactorOwner, KIND, Method, MethodOutcome};
-use crate::attempt::Counted;
-use crate::failure::Failure;
-use crate::locale::{Key, Texts, text};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Button, Field, Paragraph, StepForm, Typing};
+use super::{AUTH_FORM_KIND, FactorMethod, FactorOwner, IdentityClaim, MethodDialogue, MethodOutcome};
+use crate::attempt::CountedAttempt;
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts, text};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::authentication::lockout::LockoutSettings;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
-use passquorum_domain::config::factors::{Radius, RadiusServer};
+use passquorum_domain::config::factors::{RadiusServer, RadiusSettings};
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ExchangeId;
-use passquorum_domain::types::sealed::Purpose;
-use passquorum_factors::radius::{self, Answer, Question, Server, Verdict};
+use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_factors::radius::{self, RadiusEndpoint, RadiusRequest, RadiusResponse, RadiusResponseCode};
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
 use uuid::Uuid;
 use zeroize::Zeroizing;
 
-const PASSCODE: &str = "passcode";
-const RESPONSE: &str = "response";
-const WRONG: Key = Key("radius-wrong");
-const OVER: Key = Key("radius-over");
+const PASSCODE_FIELD: &str = "passcode";
+const RESPONSE_FIELD: &str = "response";
+const RADIUS_REJECTED: MessageKey = MessageKey("radius-wrong");
+const RADIUS_EXPIRED: MessageKey = MessageKey("radius-over");
 /// The most forms of one dialogue. Their attempts have to fit into the result of an exchange.
-const MOST_FORMS: usize = 8;
+const MAX_FORMS: usize = 8;
 
-pub(super) struct RadiusCode<'s>(pub(super) &'s Radius);
+pub(super) struct RadiusMethod<'s>(pub(super) &'s RadiusSettings);
 
 /// The result of one request.
 #[derive(Serialize, Deserialize)]
-struct Round {
-    answer: Answer,
+struct RadiusRound {
+    answer: RadiusResponse,
     server: HostPort,
     /// The user's name at the server. None if the server got a decoy.
     user: Option<String>,
     /// A keyed hash of what was typed.
     typed: [u8; 32],
     /// The attempts of the dialogue so far.
-    attempts: Vec<Counted>,
+    attempts: Vec<CountedAttempt>,
     /// Whether the last of them has locked the user, who may still answer this challenge.
     has_grace: bool,
 }
 
 #[async_trait]
-impl Method for RadiusCode<'_> {
+impl FactorMethod for RadiusMethod<'_> {
     fn label(&self, _: &Texts) -> String {
         self.0.label.clone()
     }
 
     fn preview(&self, texts: &Texts) -> StepForm {
-        self.first_page(Key("radius-lead"), texts)
+        self.first_page(MessageKey("radius-lead"), texts)
     }
 
-    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, Failure> {
+    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError> {
         Ok(self.user_name(owner).await?.is_some())
     }
 }
 
 #[async_trait]
-impl Dialogue for RadiusCode<'_> {
+impl MethodDialogue for RadiusMethod<'_> {
     fn is_outside_factor(&self) -> bool {
         true
     }
 
-    async fn form(&self, claim: &Claim<'_>) -> Result<StepForm, Failure> {
+    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;
         let (lead, more) = match claim.operator {
-            Some(_) => (Key("radius-lead-caller"), Key("radius-challenge-caller")),
-            None => (Key("radius-lead"), Key("radius-challenge")),
+            Some(_) => (MessageKey("radius-lead-caller"), MessageKey("radius-challenge-caller")),
+            None => (MessageKey("radius-lead"), MessageKey("radius-challenge")),
         };
         let Some(challenge) = claim.position.pending else { return Ok(self.first_page(lead, texts)) };
         if let Some(page) = self.page_of_push(claim, challenge, lead).await? {
@@ -86,25 +86,25 @@ impl Dialogue for RadiusCode<'_> {
             return Ok(self.first_page(lead, texts));
         }
         let message = self.round(claim, challenge).await?.answer.message;
-        let mut page =
-            StepForm::new(KIND, self.label(texts), texts).saying(Paragraph::soft([texts.text(more.0)]));
+        let mut page = StepForm::new(AUTH_FORM_KIND, self.label(texts), texts)
+            .saying(Paragraph::soft([texts.text(more.0)]));
         page.text.extend((!message.is_empty()).then(|| message.into()));
-        Ok(page.asking([field(RESPONSE, texts.text("radius-response"))]))
+        Ok(page.asking([field(RESPONSE_FIELD, texts.text("radius-response"))]))
     }
 
-    async fn take(&self, claim: &Claim<'_>, form: &Form) -> Result<MethodOutcome, Failure> {
-        if let Some(id) = claim.position.pending.filter(|_| form.text(waiting::WAIT).is_some()) {
+    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError> {
+        if let Some(id) = claim.position.pending.filter(|_| form.text(push_approval::WAIT_FIELD).is_some()) {
             return self.wait(claim, id).await;
         }
-        let challenge = claim.position.pending.filter(|_| form.text(RESPONSE).is_some());
-        let name = if challenge.is_some() { RESPONSE } else { PASSCODE };
+        let challenge = claim.position.pending.filter(|_| form.text(RESPONSE_FIELD).is_some());
+        let name = if challenge.is_some() { RESPONSE_FIELD } else { PASSCODE_FIELD };
         let fixed = self.0.fixed_passcode.as_deref().filter(|_| challenge.is_none());
         let typed = fixed.or(form.text(name)).unwrap_or("");
         if typed.is_empty() {
             return Ok(MethodOutcome::wrong(name, text::FIELD_EMPTY));
         }
-        if typed.len() > radius::LONGEST_PASSWORD {
-            return Ok(MethodOutcome::wrong(name, Key("radius-too-long")));
+        if typed.len() > radius::MAX_PASSWORD_BYTES {
+            return Ok(MethodOutcome::wrong(name, MessageKey("radius-too-long")));
         }
         let id = match challenge {
             Some(challenge) => response_to(claim, challenge)?,
@@ -114,29 +114,29 @@ impl Dialogue for RadiusCode<'_> {
             self.start(claim, id, challenge, typed).await?;
         }
         let patience = servers::patience(self.0);
-        let wait = if self.0.pushes() { waiting::FIRST_WAIT } else { patience };
-        let Some(round) = claim.exchanges().result_within::<Round>(id, patience, wait).await? else {
+        let wait = if self.0.pushes() { push_approval::FIRST_WAIT } else { patience };
+        let Some(round) = claim.exchanges().result_within::<RadiusRound>(id, patience, wait).await? else {
             return Ok(MethodOutcome::Next(Some(id)));
         };
         if !bool::from(round.typed.ct_eq(&claim.draw("radius typed", &[typed])?)) {
-            return Ok(MethodOutcome::wrong(PASSCODE, OVER));
+            return Ok(MethodOutcome::wrong(PASSCODE_FIELD, RADIUS_EXPIRED));
         }
         decide(claim, id, round).await
     }
 }
 
-impl RadiusCode<'_> {
-    fn first_page(&self, lead: Key, texts: &Texts) -> StepForm {
-        let page = StepForm::new(KIND, self.label(texts), texts);
+impl RadiusMethod<'_> {
+    fn first_page(&self, lead: MessageKey, texts: &Texts) -> StepForm {
+        let page = StepForm::new(AUTH_FORM_KIND, self.label(texts), texts);
         if self.0.fixed_passcode.is_some() {
             let page = page.saying(Paragraph::soft([texts.text("radius-lead-push")]));
-            return page.ending_with([Button::new("send", texts.text("provider-send-push"))]);
+            return page.ending_with([StepButton::new("send", texts.text("provider-send-push"))]);
         }
         page.saying(Paragraph::soft([texts.text(lead.0)]))
-            .asking([field(PASSCODE, texts.text("radius-passcode"))])
+            .asking([field(PASSCODE_FIELD, texts.text("radius-passcode"))])
     }
 
-    async fn user_name(&self, owner: FactorOwner<'_>) -> Result<Option<String>, Failure> {
+    async fn user_name(&self, owner: FactorOwner<'_>) -> Result<Option<String>, AppError> {
         let Some(user) = owner.user else { return Ok(None) };
         let directory = owner.ports.directories.open(user.connection).await?;
         let wanted = self.0.user_attribute;
@@ -144,21 +144,21 @@ impl RadiusCode<'_> {
         Ok(name.filter(|name| (1..=253).contains(&name.len())))
     }
 
-    async fn round(&self, claim: &Claim<'_>, id: ExchangeId) -> Result<Round, Failure> {
+    async fn round(&self, claim: &IdentityClaim<'_>, id: ExchangeId) -> Result<RadiusRound, AppError> {
         claim.exchanges().result(id, servers::patience(self.0)).await
     }
 
     /// Counts the attempt and sends the request.
     async fn start(
         &self,
-        claim: &Claim<'_>,
+        claim: &IdentityClaim<'_>,
         id: ExchangeId,
         challenge: Option<ExchangeId>,
         typed: &str,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), AppError> {
         let (user, state, server, mut attempts, had_grace) = match challenge {
             Some(challenge) => {
-                let Round { user, answer, server, attempts, has_grace, .. } =
+                let RadiusRound { user, answer, server, attempts, has_grace, .. } =
                     self.round(claim, challenge).await?;
                 (user, answer.state, Some(server), attempts, has_grace)
             }
@@ -167,10 +167,11 @@ impl RadiusCode<'_> {
         let mut has_grace = false;
         if !had_grace {
             let counted = claim.count(Some(GuessableMethod::Radius), &[&id.to_string(), typed]).await?;
-            has_grace = counted.left_under(WRONG, LockoutSettings::DEFAULT, &claim.app.ports).is_err();
+            has_grace =
+                counted.left_under(RADIUS_REJECTED, LockoutSettings::DEFAULT, &claim.app.ports).is_err();
             attempts.push(counted);
         }
-        let question = Question {
+        let question = RadiusRequest {
             user: user.clone().map_or_else(|| decoy_name(claim), Ok)?,
             password: Zeroizing::new(typed.to_owned()),
             nas_identifier: self.0.nas_identifier.clone(),
@@ -182,33 +183,37 @@ impl RadiusCode<'_> {
         let typed = claim.draw("radius typed", &[typed])?;
         let work = async move {
             let (server, answer) = servers::ask_in_turn(&app, servers, &question, time).await?;
-            Ok(Round { answer, server, user, typed, attempts, has_grace })
+            Ok(RadiusRound { answer, server, user, typed, attempts, has_grace })
         };
         claim.exchanges().start(id, ExchangeKind::Radius, work).await
     }
 
     /// A failure of the directory would show a stranger that the name exists.
-    async fn name_for(&self, claim: &Claim<'_>) -> Result<Option<String>, Failure> {
+    async fn name_for(&self, claim: &IdentityClaim<'_>) -> Result<Option<String>, AppError> {
         match self.user_name(claim.owner()).await {
             Err(failure) if claim.is_stranger => {
                 failure.log(claim.request);
                 Ok(None)
             }
-            Ok(None) if !claim.is_stranger => Err(Failure::new(ErrorCode::ServiceFailed)
-                .saying(Key("provider-unreachable"))
+            Ok(None) if !claim.is_stranger => Err(AppError::new(ErrorCode::ServiceFailed)
+                .saying(MessageKey("provider-unreachable"))
                 .because(format!("the user has no usable {}", self.0.user_attribute))),
             other => other,
         }
     }
 
     /// The servers to ask, in order.
-    fn servers(&self, claim: &Claim<'_>, only: Option<&HostPort>) -> Result<Vec<Server>, Failure> {
+    fn servers(
+        &self,
+        claim: &IdentityClaim<'_>,
+        only: Option<&HostPort>,
+    ) -> Result<Vec<RadiusEndpoint>, AppError> {
         let mut servers = Vec::new();
         for server in self.0.servers.iter().filter(|server| only.is_none_or(|only| *only == server.address)) {
             let secret =
-                claim.app.ports.vault.open(Purpose::ServiceSecret, &server.context(), &server.secret)?;
+                claim.app.ports.vault.open(KeyPurpose::ServiceSecret, &server.context(), &server.secret)?;
             let RadiusServer { timeout, accept_unsigned, pushes, .. } = *server;
-            servers.push(Server {
+            servers.push(RadiusEndpoint {
                 address: server.address.clone(),
                 secret,
                 timeout,
@@ -221,21 +226,25 @@ impl RadiusCode<'_> {
     }
 }
 
-async fn decide(claim: &Claim<'_>, id: ExchangeId, round: Round) -> Result<MethodOutcome, Failure> {
-    let Round { answer, user, attempts, .. } = round;
-    let last = attempts.last().ok_or_else(|| Failure::internal("a RADIUS request has no attempt"))?;
+async fn decide(
+    claim: &IdentityClaim<'_>,
+    id: ExchangeId,
+    round: RadiusRound,
+) -> Result<MethodOutcome, AppError> {
+    let RadiusRound { answer, user, attempts, .. } = round;
+    let last = attempts.last().ok_or_else(|| AppError::internal("a RADIUS request has no attempt"))?;
     match answer.verdict {
-        Verdict::Accept if user.is_some() => {
+        RadiusResponseCode::Accept if user.is_some() => {
             for counted in &attempts {
                 claim.passed(counted).await;
             }
             Ok(MethodOutcome::Done)
         }
-        Verdict::Challenge if attempts.len() < MOST_FORMS => Ok(MethodOutcome::Next(Some(id))),
+        RadiusResponseCode::Challenge if attempts.len() < MAX_FORMS => Ok(MethodOutcome::Next(Some(id))),
         _ => {
-            let mut turn = claim.failed(last, PASSCODE, WRONG).await?;
+            let mut turn = claim.failed(last, PASSCODE_FIELD, RADIUS_REJECTED).await?;
             // The server's reason may say whether it knows the user.
-            if let MethodOutcome::Wrong(problems) = &mut turn
+            if let MethodOutcome::Rejected(problems) = &mut turn
                 && claim.operator.is_some()
                 && !answer.message.is_empty()
             {
@@ -247,22 +256,22 @@ async fn decide(claim: &Claim<'_>, id: ExchangeId, round: Round) -> Result<Metho
 }
 
 /// It is always the same for one typed name. The typed name itself might belong to a user outside the policy.
-fn decoy_name(claim: &Claim<'_>) -> Result<String, Failure> {
+fn decoy_name(claim: &IdentityClaim<'_>) -> Result<String, AppError> {
     let data = [b"passquorum radius decoy".as_slice(), &claim.subject.0].concat();
-    let hash = claim.app.ports.vault.keyed_hash(Purpose::Session, &data)?.0;
+    let hash = claim.app.ports.vault.keyed_hash(KeyPurpose::Session, &data)?.0;
     Ok(format!("unknown-{:012x}", u64::from_be_bytes(hash.first_chunk().copied().unwrap_or_default()) >> 16))
 }
 
 /// The one exchange that can answer a challenge.
-fn response_to(claim: &Claim<'_>, challenge: ExchangeId) -> Result<ExchangeId, Failure> {
+fn response_to(claim: &IdentityClaim<'_>, challenge: ExchangeId) -> Result<ExchangeId, AppError> {
     let hash = claim.draw("radius response", &[&challenge.to_string()])?;
     Ok(ExchangeId(Uuid::from_bytes(hash.first_chunk().copied().unwrap_or_default())))
 }
 
-async fn is_begun(claim: &Claim<'_>, id: ExchangeId) -> Result<bool, Failure> {
+async fn is_begun(claim: &IdentityClaim<'_>, id: ExchangeId) -> Result<bool, AppError> {
     Ok(claim.app.ports.current().await?.exchange(claim.subject, id).is_some())
 }
 
-fn field(name: &str, label: String) -> Field {
-    Field::typed(name, label, Typing::Secret).long(None, 128)
+fn field(name: &str, label: String) -> StepField {
+    StepField::typed(name, label, TextInputKind::Secret).long(None, 128)
 }

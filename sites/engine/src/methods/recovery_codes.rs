@@ -1,71 +1,76 @@
 //! Recovery codes: a set that the user prints, for the day when their other methods are lost. Each works once.
 
-use super::credential_changes::New;
+use super::credential_changes::VerifiedCredential;
 use super::guard::ChangePermit;
 use super::{
-    Claim, Dialogue, FactorOwner, KIND, Method, MethodOutcome, REGISTRATION, credential_changes, credentials,
+    AUTH_FORM_KIND, FactorMethod, FactorOwner, IdentityClaim, MethodDialogue, MethodOutcome,
+    REGISTRATION_FORM_KIND, credential_changes, credentials,
 };
-use crate::failure::Failure;
-use crate::locale::{Key, Texts};
-use crate::visitor::Form;
-use crate::visitor::step_form::{Button, Field, InputKind, Paragraph, StepForm, Typing};
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts};
+use crate::visitor::FormData;
+use crate::visitor::step_form::{InputKind, Paragraph, StepButton, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
 use passquorum_domain::authentication::credential::{Credential, CredentialKind, CredentialUse};
 use passquorum_domain::authentication::passcode::PasscodeText;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use zeroize::Zeroizing;
 
-const CODE: &str = "code";
+const CODE_FIELD: &str = "code";
 /// 75 bits: too many to guess even for a thief of the state and the hash key.
-const LENGTH: usize = 15;
+const CODE_LEN: usize = 15;
 
-pub(super) struct RecoveryCode;
+pub(super) struct RecoveryCodeMethod;
 
 #[async_trait]
-impl Method for RecoveryCode {
+impl FactorMethod for RecoveryCodeMethod {
     fn label(&self, texts: &Texts) -> String {
         texts.text("method-recovery-code")
     }
 
     fn preview(&self, texts: &Texts) -> StepForm {
-        StepForm::new(KIND, texts.text("recovery-code-title"), texts)
+        StepForm::new(AUTH_FORM_KIND, texts.text("recovery-code-title"), texts)
             .saying(Paragraph::soft([texts.text("recovery-code-lead")]))
-            .asking([Field::typed(CODE, texts.text("recovery-code"), Typing::Passcode).long(None, 64)])
+            .asking([StepField::typed(CODE_FIELD, texts.text("recovery-code"), TextInputKind::Passcode)
+                .long(None, 64)])
     }
 
-    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, Failure> {
+    async fn is_registered(&self, owner: FactorOwner<'_>) -> Result<bool, AppError> {
         Ok(credentials::has(&*owner.ports.current().await?, owner.subject, CredentialKind::RecoveryCodes))
     }
 }
 
 #[async_trait]
-impl Dialogue for RecoveryCode {
-    async fn form(&self, claim: &Claim<'_>) -> Result<StepForm, Failure> {
+impl MethodDialogue for RecoveryCodeMethod {
+    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         Ok(self.preview(&claim.texts))
     }
 
-    async fn take(&self, claim: &Claim<'_>, form: &Form) -> Result<MethodOutcome, Failure> {
-        let typed = PasscodeText::parse(form.text(CODE).unwrap_or("")).ok();
-        let Some(typed) = typed.filter(|typed| typed.expose().len() == LENGTH) else {
-            return Ok(MethodOutcome::wrong(CODE, Key("not-a-recovery-code").with("count", LENGTH)));
+    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError> {
+        let typed = PasscodeText::parse(form.text(CODE_FIELD).unwrap_or("")).ok();
+        let Some(typed) = typed.filter(|typed| typed.expose().len() == CODE_LEN) else {
+            return Ok(MethodOutcome::wrong(
+                CODE_FIELD,
+                MessageKey("not-a-recovery-code").with("count", CODE_LEN),
+            ));
         };
         let code = hashed(claim, &typed)?;
-        let find = |state: &State| {
+        let find = |state: &RealmState| {
             let set = state.credentials(claim.subject).find(|credential| credential.has_code(code))?;
             Some((set.id, CredentialUse::RecoveryCode(code)))
         };
-        claim.spend(None, CODE, Key("wrong-recovery-code"), typed.expose(), "", find).await
+        claim.spend(None, CODE_FIELD, MessageKey("wrong-recovery-code"), typed.expose(), "", find).await
     }
 }
 
 /// Its form stores the codes, whatever it holds. So the caller can send an empty one before it shows them.
-pub(super) struct NewCodes(pub(super) ChangePermit);
+pub(super) struct RecoveryCodeRegistration(pub(super) ChangePermit);
 
 #[async_trait]
-impl Dialogue for NewCodes {
-    async fn form(&self, claim: &Claim<'_>) -> Result<StepForm, Failure> {
+impl MethodDialogue for RecoveryCodeRegistration {
+    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;
         let mut lines = Zeroizing::new(String::new());
         for code in new_codes(claim)? {
@@ -73,31 +78,34 @@ impl Dialogue for NewCodes {
             lines.push('\n');
         }
         let label = texts.text("credential-recovery-codes");
-        Ok(StepForm::new(REGISTRATION, texts.text("new-codes-title"), texts)
+        Ok(StepForm::new(REGISTRATION_FORM_KIND, texts.text("new-codes-title"), texts)
             .saying(Paragraph::soft([texts.text("new-codes-lead")]))
-            .asking([Field::secret_shown("codes", label, InputKind::Shown, lines.trim_end())])
-            .ending_with([Button::new("", texts.text("new-codes-kept"))]))
+            .asking([StepField::secret_shown("codes", label, InputKind::Shown, lines.trim_end())])
+            .ending_with([StepButton::new("", texts.text("new-codes-kept"))]))
     }
 
-    async fn take(&self, claim: &Claim<'_>, _: &Form) -> Result<MethodOutcome, Failure> {
+    async fn take(&self, claim: &IdentityClaim<'_>, _: &FormData) -> Result<MethodOutcome, AppError> {
         let codes = new_codes(claim)?.iter().map(|code| hashed(claim, code)).collect::<Result<_, _>>()?;
         credential_changes::add(
             claim,
             &self.0,
-            New { codes, ..New::of(CredentialKind::RecoveryCodes, String::new(), ()) },
+            VerifiedCredential {
+                codes,
+                ..VerifiedCredential::of(CredentialKind::RecoveryCodes, String::new(), ())
+            },
         )
         .await
     }
 }
 
 /// The codes of this dialogue. A reload shows the same ones.
-fn new_codes(claim: &Claim<'_>) -> Result<Vec<PasscodeText>, Failure> {
+fn new_codes(claim: &IdentityClaim<'_>) -> Result<Vec<PasscodeText>, AppError> {
     let code =
-        |number: usize| Ok(PasscodeText::made_of(&claim.draw("code", &[&number.to_string()])?, LENGTH));
-    (0..Credential::CODES).map(code).collect()
+        |number: usize| Ok(PasscodeText::made_of(&claim.draw("code", &[&number.to_string()])?, CODE_LEN));
+    (0..Credential::RECOVERY_CODE_COUNT).map(code).collect()
 }
 
-fn hashed(claim: &Claim<'_>, code: &PasscodeText) -> Result<KeyedHash, Failure> {
+fn hashed(claim: &IdentityClaim<'_>, code: &PasscodeText) -> Result<KeyedHash, AppError> {
     let data = Zeroizing::new([&claim.subject.0, code.expose().as_bytes()].concat());
-    Ok(claim.app.ports.vault.keyed_hash(Purpose::Credential, &data)?)
+    Ok(claim.app.ports.vault.keyed_hash(KeyPurpose::Credential, &data)?)
 }

@@ -2,42 +2,43 @@
 //! methods on again.
 
 use super::passcodes::{self, PasscodeSource};
-use super::{Claim, Dialogue, MethodOutcome};
+use super::{IdentityClaim, MethodDialogue, MethodOutcome};
 use crate::attempt::Claimant;
-use crate::failure::Failure;
-use crate::locale::{Key, text};
-use crate::visitor::Form;
+use crate::error::AppError;
+use crate::locale::{MessageKey, text};
+use crate::visitor::FormData;
 use crate::visitor::session::BrowserId;
-use crate::visitor::step_form::{Field, Paragraph, StepForm, Typing};
+use crate::visitor::step_form::{Paragraph, StepField, StepForm, TextInputKind};
 use async_trait::async_trait;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::authentication::revocation::PasswordDate;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::KeyedHash;
 
-pub(crate) const FIELD: &str = "passcode";
+pub(crate) const PASSCODE_FIELD: &str = "passcode";
 
 pub(crate) struct StaffPasscode;
 
 #[async_trait]
-impl Dialogue for StaffPasscode {
-    async fn form(&self, claim: &Claim<'_>) -> Result<StepForm, Failure> {
+impl MethodDialogue for StaffPasscode {
+    async fn form(&self, claim: &IdentityClaim<'_>) -> Result<StepForm, AppError> {
         let texts = &claim.texts;
         Ok(StepForm::new("AuthenticateWithPasscode", texts.text("passcode-title"), texts)
             .saying(Paragraph::soft([texts.text("sign-in-passcode-lead")]))
-            .asking([Field::typed(FIELD, texts.text("passcode"), Typing::Passcode).long(None, 64)]))
+            .asking([StepField::typed(PASSCODE_FIELD, texts.text("passcode"), TextInputKind::Passcode)
+                .long(None, 64)]))
     }
 
-    async fn take(&self, claim: &Claim<'_>, form: &Form) -> Result<MethodOutcome, Failure> {
-        let Ok(typed) = PasscodeText::parse(form.text(FIELD).unwrap_or("")) else {
-            let least = PasscodeText::LEAST;
+    async fn take(&self, claim: &IdentityClaim<'_>, form: &FormData) -> Result<MethodOutcome, AppError> {
+        let Ok(typed) = PasscodeText::parse(form.text(PASSCODE_FIELD).unwrap_or("")) else {
+            let least = PasscodeText::MIN_LENGTH;
             let most = PasscodeText::MAX_LENGTH;
             return Ok(MethodOutcome::wrong(
-                FIELD,
-                Key("not-a-passcode").with("least", least).with("most", most),
+                PASSCODE_FIELD,
+                MessageKey("not-a-passcode").with("least", least).with("most", most),
             ));
         };
         let state = claim.app.ports.current().await?;
@@ -48,18 +49,21 @@ impl Dialogue for StaffPasscode {
         if is_valid(claim, &state, &typed).await? && spend(claim, &typed).await? {
             return Ok(claim.passed(&counted).await);
         }
-        claim.failed(&counted, FIELD, text::WRONG_PASSCODE).await
+        claim.failed(&counted, PASSCODE_FIELD, text::WRONG_PASSCODE).await
     }
 }
 
 /// Checks a passcode without using it up. If it is right, returns a claimant who may try the password although that is off or locked.
 /// All who hold the passcode count as one known browser, so more browsers give no more guesses.
-pub(crate) async fn verify(claim: &Claim<'_>, typed: &PasscodeText) -> Result<Option<Claimant>, Failure> {
+pub(crate) async fn verify(
+    claim: &IdentityClaim<'_>,
+    typed: &PasscodeText,
+) -> Result<Option<Claimant>, AppError> {
     let ports = &claim.app.ports;
     let state = ports.current().await?;
     let counted = claim.count(typed.guessable_as(), &[typed.expose()]).await?;
     if !is_valid(claim, &state, typed).await? {
-        claim.failed(&counted, FIELD, text::WRONG_PASSCODE).await?;
+        claim.failed(&counted, PASSCODE_FIELD, text::WRONG_PASSCODE).await?;
         return Ok(None);
     }
     counted.decide(ports, true).await?;
@@ -70,7 +74,7 @@ pub(crate) async fn verify(claim: &Claim<'_>, typed: &PasscodeText) -> Result<Op
 }
 
 /// Uses up a passcode that was found right, which turns the user's methods on again. Returns false if it is gone by now.
-pub(crate) async fn spend(claim: &Claim<'_>, typed: &PasscodeText) -> Result<bool, Failure> {
+pub(crate) async fn spend(claim: &IdentityClaim<'_>, typed: &PasscodeText) -> Result<bool, AppError> {
     let ports = &claim.app.ports;
     let request = claim.command("passcode", &[typed.expose()])?;
     let action = Action::SpendPasscode { subject: claim.subject, secret: secret(claim, typed)? };
@@ -84,7 +88,11 @@ pub(crate) async fn spend(claim: &Claim<'_>, typed: &PasscodeText) -> Result<boo
     }
 }
 
-async fn is_valid(claim: &Claim<'_>, state: &State, typed: &PasscodeText) -> Result<bool, Failure> {
+async fn is_valid(
+    claim: &IdentityClaim<'_>,
+    state: &RealmState,
+    typed: &PasscodeText,
+) -> Result<bool, AppError> {
     let secret = secret(claim, typed)?;
     let password = PasswordDate { set: claim.record().await?.and_then(|record| record.password_set) };
     let now = claim.app.ports.now();
@@ -92,6 +100,6 @@ async fn is_valid(claim: &Claim<'_>, state: &State, typed: &PasscodeText) -> Res
 }
 
 /// An operator's passcode has another hash, and so never matches.
-fn secret(claim: &Claim<'_>, typed: &PasscodeText) -> Result<KeyedHash, Failure> {
+fn secret(claim: &IdentityClaim<'_>, typed: &PasscodeText) -> Result<KeyedHash, AppError> {
     Ok(passcodes::secret(&claim.app.ports, PasscodeSource::Administrator, claim.subject, typed)?)
 }

@@ -1,11 +1,11 @@
 //! A response as pages show it: in groups, each with the words to read it aloud.
 
 use crate::locale::Texts;
-use passquorum_offline::code::Response;
+use passquorum_offline::code::ResponseCode;
 use serde::{Deserialize, Serialize};
 
 #[derive(Clone, Serialize, Deserialize)]
-pub struct Spelled {
+pub struct SpelledResponse {
     pub groups: Vec<SpelledGroup>,
 }
 
@@ -15,8 +15,8 @@ pub struct SpelledGroup {
     pub words: String,
 }
 
-impl Spelled {
-    pub fn of(response: Response, texts: &Texts) -> Self {
+impl SpelledResponse {
+    pub fn of(response: ResponseCode, texts: &Texts) -> Self {
         let alphabet = texts.text("spelling-alphabet");
         let word = |letter: char| {
             let place = letter.to_digit(36).and_then(|value| value.checked_sub(10));

@@ -1,7 +1,7 @@
 //! When a password becomes too old for its password policy, and while it is too young to be changed.
 
-use crate::failure::Failure;
-use crate::locale::{Key, Message};
+use crate::error::AppError;
+use crate::locale::{Message, MessageKey};
 use crate::ports::Ports;
 use crate::users;
 use crate::users::DirectoryMatch;
@@ -11,7 +11,7 @@ use passquorum_domain::policy::password_policy::PasswordPolicy;
 use passquorum_domain::ports::Directory;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_rules::scope::Choice;
+use passquorum_rules::scope::SelectedPolicies;
 
 /// Every time at which some policy could end a password that was set then. It spares the lookup of most users.
 pub fn possible_ends(config: &RealmConfig, set: Timestamp) -> impl Iterator<Item = Timestamp> {
@@ -26,9 +26,9 @@ pub async fn ends(
     ports: &Ports,
     config: &RealmConfig,
     DirectoryMatch { record, directory }: &DirectoryMatch,
-) -> Result<Choice<Timestamp>, Failure> {
+) -> Result<SelectedPolicies<Timestamp>, AppError> {
     let Some(set) = record.password_set.filter(|set| possible_ends(config, *set).next().is_some()) else {
-        return Ok(Choice { enforced: None, shadow: None });
+        return Ok(SelectedPolicies { enforced: None, shadow: None });
     };
     let choice = super::choice(config, &**directory, record).await?;
     Ok(ends_under(ports, choice, users::subject(ports, &record.user)?, set))
@@ -52,18 +52,19 @@ pub async fn too_young(ports: &Ports, directory: &dyn Directory, record: &UserRe
     let set = record.password_set.filter(|_| !record.status.must_change_password)?;
     let from = set.plus(directory.password_ages(&record.user).await.ok()?.least?);
     // Pages show minutes.
-    (ports.now() < from).then(|| Key("password-too-young-until").with("at", from.plus(Span::seconds(59))))
+    (ports.now() < from)
+        .then(|| MessageKey("password-too-young-until").with("at", from.plus(Span::seconds(59))))
 }
 
 fn ends_under(
     ports: &Ports,
-    Choice { enforced, shadow }: Choice<&PasswordPolicy>,
+    SelectedPolicies { enforced, shadow }: SelectedPolicies<&PasswordPolicy>,
     subject: KeyedHash,
     set: Timestamp,
-) -> Choice<Timestamp> {
+) -> SelectedPolicies<Timestamp> {
     let length = ports.consensus.local().password_record(subject).and_then(|record| record.length_of(set));
     let end = |policy: &PasswordPolicy| Some(set.plus(Span::days(policy.age()?.days_for(length)?)));
-    Choice { enforced: enforced.and_then(end), shadow: shadow.and_then(end) }
+    SelectedPolicies { enforced: enforced.and_then(end), shadow: shadow.and_then(end) }
 }
 
 /// When the enforced policy ends the user's password. It ends none that its user may not change.
@@ -71,7 +72,7 @@ pub async fn enforced_end(
     ports: &Ports,
     config: &RealmConfig,
     matched: &DirectoryMatch,
-) -> Result<Option<Timestamp>, Failure> {
+) -> Result<Option<Timestamp>, AppError> {
     let Some(end) = ends(ports, config, matched).await?.enforced else { return Ok(None) };
     Ok(matched.directory.may_change_password(&matched.record.user).await?.then_some(end))
 }
@@ -85,17 +86,17 @@ pub struct PasswordDates {
 
 impl PasswordDates {
     /// It expires by the domain's rules or by a password policy, whichever is earlier.
-    pub async fn of(ports: &Ports, config: &RealmConfig, matched: &DirectoryMatch) -> Result<Self, Failure> {
+    pub async fn of(ports: &Ports, config: &RealmConfig, matched: &DirectoryMatch) -> Result<Self, AppError> {
         let by_domain = matched.directory.password_expiry(&matched.record.user).await?;
         let by_policy = enforced_end(ports, config, matched).await?;
         Ok(Self { set: matched.record.password_set, expires: by_domain.into_iter().chain(by_policy).min() })
     }
 
     /// A label and a value for each. The directory has no dates for a password that must be changed.
-    pub fn facts(self) -> Vec<(Key, Message)> {
-        let set = self.set.map(|set| (Key("fact-password-set"), set.into()));
-        let never = self.set.map(|_| Key("password-never-expires").into());
+    pub fn facts(self) -> Vec<(MessageKey, Message)> {
+        let set = self.set.map(|set| (MessageKey("fact-password-set"), set.into()));
+        let never = self.set.map(|_| MessageKey("password-never-expires").into());
         let expires = self.expires.map(Message::from).or(never);
-        set.into_iter().chain(expires.map(|expires| (Key("fact-password-expires"), expires))).collect()
+        set.into_iter().chain(expires.map(|expires| (MessageKey("fact-password-expires"), expires))).collect()
     }
 }

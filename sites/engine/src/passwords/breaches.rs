@@ -3,10 +3,10 @@
 //! If the node cannot read its list, it accepts no password under the rule, and administrators cannot turn the rule on.
 
 use crate::app::App;
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::authentication::secret::Password;
-use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig};
 use passquorum_domain::policy::password_policy::PolicyMode;
 use passquorum_domain::ports::BreachListError;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -14,20 +14,20 @@ use passquorum_domain::types::ids::PolicyId;
 use std::sync::Arc;
 
 /// Fails if this node cannot read its list.
-pub async fn can_check(app: &App) -> Result<(), Failure> {
+pub async fn can_check(app: &App) -> Result<(), AppError> {
     let list = Arc::clone(&app.ports.breaches);
     app.hasher.run(move || list.check()).await?.map(drop).map_err(not_checked)
 }
 
 /// Whether the password is on the list.
-pub async fn holds(app: &App, password: &Password) -> Result<bool, Failure> {
+pub async fn holds(app: &App, password: &Password) -> Result<bool, AppError> {
     let list = Arc::clone(&app.ports.breaches);
     let password = password.clone();
     app.hasher.run(move || list.holds(&password)).await?.map_err(not_checked)
 }
 
-fn not_checked(error: BreachListError) -> Failure {
-    Failure::new(ErrorCode::NoBreachList).because(error)
+fn not_checked(error: BreachListError) -> AppError {
+    AppError::new(ErrorCode::NoBreachList).because(error)
 }
 
 /// The policies that have the rule, each with the place of its rules.
@@ -40,11 +40,11 @@ fn refusing(config: &RealmConfig) -> impl Iterator<Item = (PolicyId, String)> {
 }
 
 /// The problems of a change that turns the rule on in a policy while this node cannot read a list.
-pub fn unchecked(ports: &Ports, present: &RealmConfig, change: &ConfigChange) -> Vec<Problem> {
+pub fn unchecked(ports: &Ports, present: &RealmConfig, change: &ConfigChange) -> Vec<ConfigProblem> {
     let Ok(next) = present.with(change.clone()) else { return Vec::new() };
     let mut new = refusing(&next).filter(|(id, _)| refusing(present).all(|(did, _)| did != *id)).peekable();
     let Some(Err(error)) = new.peek().map(|_| ports.breaches.check()) else { return Vec::new() };
     let message =
         format!("{error}; create one with passquorum breaches build and name it on every node first");
-    new.map(|(_, field)| Problem { field, message: message.clone() }).collect()
+    new.map(|(_, field)| ConfigProblem { field, message: message.clone() }).collect()
 }

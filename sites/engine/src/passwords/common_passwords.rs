@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use zeroize::Zeroizing;
 
 /// NOTICE.md beside the list has its source and licence.
-static LIST: LazyLock<HashSet<&'static str>> =
+static COMMON_PASSWORDS: LazyLock<HashSet<&'static str>> =
     LazyLock::new(|| include_str!("../../../static/zxcvbn-ts/passwords.txt").lines().collect());
 
 pub(super) fn contains(password: &Password) -> bool {
@@ -21,5 +21,5 @@ pub fn is_listed(text: &str) -> bool {
         0 => text.len().div_ceil(2),
         letters => letters,
     };
-    (shortest..=text.len()).filter_map(|end| text.get(..end)).any(|start| LIST.contains(start))
+    (shortest..=text.len()).filter_map(|end| text.get(..end)).any(|start| COMMON_PASSWORDS.contains(start))
 }

@@ -2,15 +2,15 @@
 //!
 //! Each group that a scope names is listed once, so the cost grows with the groups' sizes and not with their product.
 
-use super::wording;
+use super::rule_texts;
 use crate::app::App;
-use crate::failure::Failure;
+use crate::error::AppError;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{DistinguishedName, ListedUser, ObjectGuid};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::password_policy::PasswordPolicy;
-use passquorum_domain::policy::scope::{Belonging, UserScope};
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Listing};
+use passquorum_domain::policy::scope::{ScopeMemberships, UserScope};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, UserFilter};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_rules::rule::Rule;
 use serde::{Deserialize, Serialize};
@@ -19,7 +19,7 @@ use std::fmt;
 
 /// The members who have one policy now and one afterwards.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Effect {
+pub struct PolicyChangeEffect {
     pub users: u64,
     /// The names of the policies; `None` where only the domain's rules hold.
     pub before: Option<String>,
@@ -31,7 +31,7 @@ pub struct Effect {
     pub differs_in_detail: bool,
 }
 
-impl Effect {
+impl PolicyChangeEffect {
     fn changes_nothing(&self) -> bool {
         self.before == self.after
             && self.added.is_empty()
@@ -40,7 +40,7 @@ impl Effect {
     }
 }
 
-impl fmt::Display for Effect {
+impl fmt::Display for PolicyChangeEffect {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let named = |policy: &Option<String>| {
             policy
@@ -76,7 +76,7 @@ pub async fn what_if(
     present: &RealmConfig,
     next: &RealmConfig,
     group: &DistinguishedName,
-) -> Result<Option<Vec<Effect>>, Failure> {
+) -> Result<Option<Vec<PolicyChangeEffect>>, AppError> {
     let _place = app.sources.count_users()?;
     let mut counts = BTreeMap::<_, u64>::new();
     let mut seen = BTreeSet::new();
@@ -102,7 +102,7 @@ pub async fn what_if(
             let of_groups = memberships.iter().filter(|(_, members)| members.contains(&user.user.guid));
             let of_ous = ous.iter().filter(|ou| user.dn.is_within(ou));
             let to = of_groups.map(|(name, _)| name).chain(of_ous).map(|name| (*name).clone()).collect();
-            let belonging = Belonging { to, ..Belonging::default() };
+            let belonging = ScopeMemberships { to, ..ScopeMemberships::default() };
             *counts
                 .entry([present, next].map(|config| policy_of(config, connection, &belonging)))
                 .or_default() += 1;
@@ -150,8 +150,8 @@ async fn members(
     group: &DistinguishedName,
 ) -> Result<Vec<ListedUser>, DirectoryError> {
     let mut pages =
-        match directory.list(&Listing { member_of: Some(group.clone()), ..Listing::default() }).await {
-            Err(error) if error.reason == DirectoryReason::NotFound => return Ok(Vec::new()),
+        match directory.list(&UserFilter { member_of: Some(group.clone()), ..UserFilter::default() }).await {
+            Err(error) if error.reason == DirectoryErrorKind::NotFound => return Ok(Vec::new()),
             pages => pages?,
         };
     let mut members = Vec::new();
@@ -161,32 +161,32 @@ async fn members(
     Ok(members)
 }
 
-fn policy_of(config: &RealmConfig, connection: ConnectionId, user: &Belonging) -> Option<PolicyId> {
+fn policy_of(config: &RealmConfig, connection: ConnectionId, user: &ScopeMemberships) -> Option<PolicyId> {
     let serves =
         |policy: &&ManagementPolicy| scopes_in(config, policy, connection).any(|scope| scope.includes(user));
     let own = config.password_policies_of(connection, &user.to).enforced.map(|policy| policy.id);
     own.or_else(|| config.policies.iter().find(serves).map(|policy| policy.id))
 }
 
-type Side<'c> = (&'c RealmConfig, Option<PolicyId>);
+type PolicyInConfig<'c> = (&'c RealmConfig, Option<PolicyId>);
 
-fn effect(users: u64, before: Side<'_>, after: Side<'_>) -> Effect {
-    let policy = |(config, id): Side<'_>| {
+fn effect(users: u64, before: PolicyInConfig<'_>, after: PolicyInConfig<'_>) -> PolicyChangeEffect {
+    let policy = |(config, id): PolicyInConfig<'_>| {
         let own = config.general.passwords.policies.iter().find(|policy| Some(policy.id) == id).cloned();
         own.or_else(|| Some(config.policy(id?)?.password_policy()))
     };
     let lists_differ = before.0.general.passwords.word_lists != after.0.general.passwords.word_lists;
     let before = policy(before);
     let after = policy(after);
-    let [old, new] =
-        [&before, &after].map(|policy| policy.as_ref().map(wording::for_administrators).unwrap_or_default());
+    let [old, new] = [&before, &after]
+        .map(|policy| policy.as_ref().map(rule_texts::for_administrators).unwrap_or_default());
     let only_in =
         |one: &[String], other: &[String]| one.iter().filter(|line| !other.contains(line)).cloned().collect();
     let rules = |policy: &Option<PasswordPolicy>| {
         policy.iter().flat_map(PasswordPolicy::bare_rules).cloned().collect::<Vec<_>>()
     };
     let has_dictionary = rules(&after).iter().any(|rule| matches!(rule, Rule::Dictionary(_)));
-    Effect {
+    PolicyChangeEffect {
         users,
         added: only_in(&new, &old),
         dropped: only_in(&old, &new),

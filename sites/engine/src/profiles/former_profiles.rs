@@ -2,15 +2,15 @@
 //! longer reads would lose it, and users with other data in the new attribute could not register.
 
 use crate::ports::Ports;
-use passquorum_domain::config::{ConfigChange, DomainConnection, Problem, RealmConfig};
-use passquorum_domain::ports::{DirectoryError, HavingProfile, Listing};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, DomainConnection, RealmConfig};
+use passquorum_domain::ports::{DirectoryError, ProfileFilter, UserFilter};
 
 /// The flag with which an administrator discards the profiles.
-pub const FORCE: &str = "--abandon-former-profiles";
+pub const ABANDON_FLAG: &str = "--abandon-former-profiles";
 
 /// The profiles that a change would leave behind, as problems of the configuration. An invalid change has none, since it does not take
 /// effect.
-pub async fn left_behind(ports: &Ports, present: &RealmConfig, change: &ConfigChange) -> Vec<Problem> {
+pub async fn left_behind(ports: &Ports, present: &RealmConfig, change: &ConfigChange) -> Vec<ConfigProblem> {
     let mut problems = Vec::new();
     let Ok(next) = present.with(change.clone()) else { return problems };
     for (place, after) in next.connections.iter().enumerate() {
@@ -27,7 +27,7 @@ pub async fn left_between(
     before: &DomainConnection,
     place: usize,
     after: &DomainConnection,
-) -> Vec<Problem> {
+) -> Vec<ConfigProblem> {
     let mut problems = Vec::new();
     for (attribute, having, field) in attributes(before) {
         if looks_in(after, attribute) {
@@ -35,14 +35,16 @@ pub async fn left_between(
         }
         let alias = &before.alias;
         let first = match field {
-            Field::Former => format!("run passquorum profiles migrate --alias {alias} first"),
-            Field::Present => {
+            AttributeSetting::Former => format!("run passquorum profiles migrate --alias {alias} first"),
+            AttributeSetting::Current => {
                 format!(
                     "enter it as the former profile attribute and run passquorum profiles migrate --alias {alias}"
                 )
             }
         };
-        let why = match first_page(ports, before, &Listing { profile: having, ..Listing::default() }).await {
+        let why = match first_page(ports, before, &UserFilter { profile: having, ..UserFilter::default() })
+            .await
+        {
             Ok(0) => continue,
             Ok(number) => format!("at least {number} profiles are still in {attribute}: {first}"),
             Err(error) => {
@@ -51,9 +53,9 @@ pub async fn left_between(
                 )
             }
         };
-        problems.push(Problem {
+        problems.push(ConfigProblem {
             field: format!("connections[{place}].{}", field.name()),
-            message: format!("{why}, or discard these profiles with {FORCE}"),
+            message: format!("{why}, or discard these profiles with {ABANDON_FLAG}"),
         });
     }
     problems
@@ -69,7 +71,7 @@ pub async fn attribute_conflicts(ports: &Ports, present: &RealmConfig, next: &Re
         if looks_in(before, attribute) {
             continue;
         }
-        let listing = Listing { foreign_in: Some(attribute.clone()), ..Listing::default() };
+        let listing = UserFilter { foreign_in: Some(attribute.clone()), ..UserFilter::default() };
         match first_page(ports, before, &listing).await {
             Ok(0) => {}
             Ok(number) => warnings.push(format!(
@@ -87,25 +89,27 @@ pub async fn attribute_conflicts(ports: &Ports, present: &RealmConfig, next: &Re
 
 /// A setting of a connection that names an attribute for profiles.
 #[derive(Clone, Copy)]
-enum Field {
-    Present,
+enum AttributeSetting {
+    Current,
     Former,
 }
 
-impl Field {
+impl AttributeSetting {
     fn name(self) -> &'static str {
         match self {
-            Self::Present => "profile_attribute",
+            Self::Current => "profile_attribute",
             Self::Former => "former_profile_attribute",
         }
     }
 }
 
-fn attributes(connection: &DomainConnection) -> impl Iterator<Item = (&str, HavingProfile, Field)> {
+fn attributes(
+    connection: &DomainConnection,
+) -> impl Iterator<Item = (&str, ProfileFilter, AttributeSetting)> {
     let former = connection.former_profile_attribute.as_deref();
-    let former = former.map(|former| (former, HavingProfile::InFormerAttribute, Field::Former));
+    let former = former.map(|former| (former, ProfileFilter::InFormerAttribute, AttributeSetting::Former));
     let present = connection.profile_attribute.as_str();
-    std::iter::once((present, HavingProfile::InPresentAttribute, Field::Present)).chain(former)
+    std::iter::once((present, ProfileFilter::InCurrentAttribute, AttributeSetting::Current)).chain(former)
 }
 
 fn looks_in(connection: &DomainConnection, attribute: &str) -> bool {
@@ -116,7 +120,7 @@ fn looks_in(connection: &DomainConnection, attribute: &str) -> bool {
 async fn first_page(
     ports: &Ports,
     connection: &DomainConnection,
-    listing: &Listing,
+    listing: &UserFilter,
 ) -> Result<usize, DirectoryError> {
     let directory = ports.directories.open(connection.id).await?;
     let mut pages = directory.list(listing).await?;

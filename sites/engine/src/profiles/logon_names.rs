@@ -13,7 +13,7 @@ use tokio::time::{sleep, timeout};
 
 const LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
 /// The pause after a failed census, so that each batch of records does not ask the directory for all users.
-const REST: Duration = Duration::from_secs(60);
+const RETRY_DELAY: Duration = Duration::from_secs(60);
 
 pub type NamesByHash = BTreeMap<KeyedHash, String>;
 
@@ -60,7 +60,7 @@ impl CensusNames {
                     Err(failure) => {
                         tracing::warn!(code = %failure.code, "the census failed; records of new users are sent without names");
                         drop(finds);
-                        return sleep(REST).await;
+                        return sleep(RETRY_DELAY).await;
                     }
                 }
             }

@@ -3,33 +3,33 @@
 //! directory too.
 //!
 //! A profile contains the requirements under which it was created and a stamp of the value that it replaced. So an earlier value that
-//! someone writes back is recognised as [`Stored::Rewritten`] and not used. A directory that reports no versions cannot show this.
+//! someone writes back is recognised as [`StoredProfile::Rewritten`] and not used. A directory that reports no versions cannot show this.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
 use crate::users::identity;
 use passquorum_domain::directory::{ObjectGuid, UserRef};
-use passquorum_domain::mail::MailAddress;
-use passquorum_domain::policy::profile::{HeldProfile, ProfileValue, RequirementsDigest, Stamp};
+use passquorum_domain::email::EmailAddress;
+use passquorum_domain::policy::profile::{DirectoryProfile, ProfileStamp, ProfileValue, RequirementsDigest};
 use passquorum_domain::policy::qa::QaProfile;
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Vault};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, Vault};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::feature_level::FeatureLevel;
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
-const FORMAT: u8 = 2;
+const FORMAT_VERSION: u8 = 2;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Registered {
+pub struct RegisteredProfile {
     pub profile: QaProfile,
     /// The policy's requirements when the user registered.
     pub made_under: RequirementsDigest,
 }
 
-impl Registered {
+impl RegisteredProfile {
     /// Whether it has questions. A profile may have only a private address.
     pub fn has_questions(&self) -> bool {
         !self.profile.entries.is_empty()
@@ -43,29 +43,29 @@ impl Registered {
 
 /// The sealed content.
 #[derive(Serialize, Deserialize)]
-struct Inside {
+struct ProfilePayload {
     digest: RequirementsDigest,
-    stamp: Stamp,
+    stamp: ProfileStamp,
     profile: QaProfile,
 }
 
 /// The content of a user's attribute.
-pub enum Stored {
-    Nothing,
+pub enum StoredProfile {
+    Empty,
     /// A valid profile of this user in this realm.
-    Profile(Registered),
+    Profile(RegisteredProfile),
     /// A profile of this user, but not the one that passquorum wrote last.
-    Rewritten(Registered),
+    Rewritten(RegisteredProfile),
     /// Other data, or a profile that this realm cannot decrypt.
     Foreign,
 }
 
-impl Stored {
+impl StoredProfile {
     /// The valid profile. Anything else counts as no profile, except for administrators.
     pub fn profile(self) -> Option<QaProfile> {
         match self {
             Self::Profile(registered) => Some(registered.profile),
-            Self::Nothing | Self::Rewritten(_) | Self::Foreign => None,
+            Self::Empty | Self::Rewritten(_) | Self::Foreign => None,
         }
     }
 
@@ -75,22 +75,22 @@ impl Stored {
     }
 
     /// The private mail address in the valid profile.
-    pub fn private_address(self) -> Option<MailAddress> {
+    pub fn private_address(self) -> Option<EmailAddress> {
         self.profile()?.private_address
     }
 }
 
 fn context(id: &[u8]) -> Vec<u8> {
-    [id, &[FORMAT]].concat()
+    [id, &[FORMAT_VERSION]].concat()
 }
 
 /// Seals a profile that is to replace the value in `held`. Fails if this node does not hold the realm key.
 pub(crate) fn seal_for(
     ports: &Ports,
     user: &UserRef,
-    registered: Registered,
-    held: &HeldProfile,
-) -> Result<ProfileValue, Failure> {
+    registered: RegisteredProfile,
+    held: &DirectoryProfile,
+) -> Result<ProfileValue, AppError> {
     let state = ports.consensus.local();
     let id = identity::user_id(&state, user);
     let is_default = state.default_owner() == Some(id.directory) && identity::owns_id(ports, user)?;
@@ -105,24 +105,27 @@ pub(crate) fn seal_for(
 pub fn seal(
     vault: &dyn Vault,
     guid: ObjectGuid,
-    registered: Registered,
-    held: &HeldProfile,
-) -> Result<ProfileValue, Failure> {
+    registered: RegisteredProfile,
+    held: &DirectoryProfile,
+) -> Result<ProfileValue, AppError> {
     seal_bound(vault, &guid.0, registered, held)
 }
 
 fn seal_bound(
     vault: &dyn Vault,
     id: &[u8],
-    registered: Registered,
-    held: &HeldProfile,
-) -> Result<ProfileValue, Failure> {
-    let Registered { profile, made_under } = registered;
+    registered: RegisteredProfile,
+    held: &DirectoryProfile,
+) -> Result<ProfileValue, AppError> {
+    let RegisteredProfile { profile, made_under } = registered;
     let digest = made_under;
-    let inside = Inside { digest, stamp: held.stamp(), profile };
-    let clear = Zeroizing::new(serde_json::to_vec(&inside).map_err(Failure::internal)?);
-    let Sealed(sealed) = vault.seal(Purpose::Profile, &context(id), &clear)?;
-    Ok(ProfileValue { sealed: Blob::from([&[FORMAT], sealed.as_bytes()].concat()), digest: Some(digest) })
+    let inside = ProfilePayload { digest, stamp: held.stamp(), profile };
+    let clear = Zeroizing::new(serde_json::to_vec(&inside).map_err(AppError::internal)?);
+    let Sealed(sealed) = vault.seal(KeyPurpose::Profile, &context(id), &clear)?;
+    Ok(ProfileValue {
+        sealed: Blob::from([&[FORMAT_VERSION], sealed.as_bytes()].concat()),
+        digest: Some(digest),
+    })
 }
 
 /// Replaces or clears the value in `held`, unless it has changed since it was read.
@@ -130,7 +133,7 @@ pub(crate) async fn write(
     _: &ChangePermit,
     directory: &dyn Directory,
     user: &UserRef,
-    held: &HeldProfile,
+    held: &DirectoryProfile,
     new: Option<&ProfileValue>,
 ) -> Result<(), DirectoryError> {
     directory.write_profile(user, held, new).await
@@ -142,21 +145,21 @@ pub fn is_older(value: &ProfileValue, sealing: Option<u32>) -> bool {
     Sealed(Blob::from(sealed)).generation() != sealing
 }
 
-/// Reads a profile that the caller will not write. A note in the attribute counts as [`Stored::Foreign`], so it blocks only questions.
+/// Reads a profile that the caller will not write. A note in the attribute counts as [`StoredProfile::Foreign`], so it blocks only questions.
 pub async fn read(
     ports: &Ports,
     directory: &dyn Directory,
     user: &UserRef,
-) -> Result<Stored, DirectoryError> {
+) -> Result<StoredProfile, DirectoryError> {
     match directory.read_profile(user).await {
-        Err(error) if error.reason == DirectoryReason::ForeignValue => Ok(Stored::Foreign),
+        Err(error) if error.reason == DirectoryErrorKind::ForeignValue => Ok(StoredProfile::Foreign),
         held => Ok(open(ports, user, &held?)),
     }
 }
 
 /// Opens the value of the attribute.
-pub fn open(ports: &Ports, user: &UserRef, held: &HeldProfile) -> Stored {
-    let Some(value) = &held.value else { return Stored::Nothing };
+pub fn open(ports: &Ports, user: &UserRef, held: &DirectoryProfile) -> StoredProfile {
+    let Some(value) = &held.value else { return StoredProfile::Empty };
     let guid = user.guid;
     let bare = opened(&*ports.vault, &guid.0, value);
     // A profile that is bound to the id alone may be a copy from the directory that owns the id.
@@ -165,31 +168,31 @@ pub fn open(ports: &Ports, user: &UserRef, held: &HeldProfile) -> Stored {
         let id = identity::user_id(&ports.consensus.local(), user);
         opened(&*ports.vault, &id.to_bytes(), value)
     });
-    let stored = content.map_or(Stored::Foreign, |(registered, stamp)| {
+    let stored = content.map_or(StoredProfile::Foreign, |(registered, stamp)| {
         if is_own && stamp.fits(&held.at) {
-            Stored::Profile(registered)
+            StoredProfile::Profile(registered)
         } else {
-            Stored::Rewritten(registered)
+            StoredProfile::Rewritten(registered)
         }
     });
     match stored {
-        Stored::Foreign => {
+        StoredProfile::Foreign => {
             tracing::warn!(%guid, "cannot decrypt a Q&A profile: it belongs to another realm or key, or was changed");
         }
-        Stored::Rewritten(_) => {
+        StoredProfile::Rewritten(_) => {
             tracing::warn!(%guid, "a Q&A profile is not the one that passquorum wrote last: something else changed the attribute");
         }
-        Stored::Nothing | Stored::Profile(_) => {}
+        StoredProfile::Empty | StoredProfile::Profile(_) => {}
     }
     stored
 }
 
-fn opened(vault: &dyn Vault, id: &[u8], value: &ProfileValue) -> Option<(Registered, Stamp)> {
+fn opened(vault: &dyn Vault, id: &[u8], value: &ProfileValue) -> Option<(RegisteredProfile, ProfileStamp)> {
     let (format, sealed) = value.sealed.as_bytes().split_first()?;
-    if *format != FORMAT {
+    if *format != FORMAT_VERSION {
         return None;
     }
-    let clear = vault.open(Purpose::Profile, &context(id), &Sealed(Blob::from(sealed))).ok()?;
-    let Inside { digest, stamp, profile } = serde_json::from_slice(&clear).ok()?;
-    Some((Registered { profile, made_under: digest }, stamp))
+    let clear = vault.open(KeyPurpose::Profile, &context(id), &Sealed(Blob::from(sealed))).ok()?;
+    let ProfilePayload { digest, stamp, profile } = serde_json::from_slice(&clear).ok()?;
+    Some((RegisteredProfile { profile, made_under: digest }, stamp))
 }

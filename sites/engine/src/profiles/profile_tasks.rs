@@ -9,12 +9,12 @@ mod migrate;
 mod questions_only;
 mod unregister;
 
-pub use import::{AnswerHashing, Brought, import};
-pub use migrate::{Rewritten, migrate};
-pub use questions_only::{QuestionsOnly, questions_only};
+pub use import::{AnswerHashing, ImportedProfile, import};
+pub use migrate::{RewriteHandling, migrate};
+pub use questions_only::{QuestionsOnlyProgress, questions_only};
 pub use unregister::{RemovalSelection, unregister};
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::methods::guard::ChangePermit;
 use crate::ports::Ports;
 use crate::profiles::profile_store;
@@ -22,8 +22,8 @@ use crate::users;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::{ListedUser, UserRef};
-use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
-use passquorum_domain::ports::{Directory, DirectoryError, DirectoryReason, Listing};
+use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
+use passquorum_domain::ports::{Directory, DirectoryError, DirectoryErrorKind, UserFilter};
 use passquorum_domain::state::audit::{Actor, AuditEvent, ProfileTask};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -37,7 +37,7 @@ use tokio::time::timeout;
 /// Users that are handled at the same time: a domain controller limits the requests of one client.
 const CONCURRENT_USERS: usize = 8;
 /// Users in one step. The task reports its progress after each step.
-const STEP: usize = 64;
+const BATCH_SIZE: usize = 64;
 
 /// A listener that reads no progress for this time counts as gone.
 const LISTENER_TIMEOUT: Duration = Duration::from_secs(60);
@@ -86,106 +86,106 @@ impl UserProblem {
 }
 
 /// The result for one user.
-enum Outcome {
+enum ProfileOutcome {
     Changed,
     Unchanged,
     Failed(UserProblem),
 }
 
 /// The next action for one user.
-enum Plan {
+enum ProfileAction {
     /// None: the result is known.
-    Settled(Outcome),
-    Write(Write),
+    Done(ProfileOutcome),
+    Write(ProfileWrite),
 }
 
 /// A prepared change of a profile.
-struct Write {
+struct ProfileWrite {
     directory: Arc<dyn Directory>,
     user: UserRef,
     /// The logon name, for reports.
     name: String,
     /// The value that was read. The change fails if it is no longer there.
-    held: HeldProfile,
+    held: DirectoryProfile,
     next: Option<ProfileValue>,
 }
 
-impl Write {
-    async fn carry_out(self, permit: &ChangePermit) -> Result<Outcome, Stopped> {
+impl ProfileWrite {
+    async fn carry_out(self, permit: &ChangePermit) -> Result<ProfileOutcome, ProfileTaskError> {
         match profile_store::write(permit, &*self.directory, &self.user, &self.held, self.next.as_ref()).await
         {
-            Ok(()) => Ok(Outcome::Changed),
+            Ok(()) => Ok(ProfileOutcome::Changed),
             Err(error) => about(&self.name, error),
         }
     }
 }
 
 /// Receives the progress of a task. The task ends when the listener is gone.
-pub struct Listener {
+pub struct ProgressListener {
     progress: TaskProgress,
     lines: mpsc::Sender<TaskProgress>,
 }
 
 /// Why a task ended early.
 #[derive(Debug)]
-pub enum Stopped {
+pub enum ProfileTaskError {
     /// The listener is gone.
-    Deserted,
-    Failed(Failure),
+    Disconnected,
+    Failed(AppError),
 }
 
-impl<E: Into<Failure>> From<E> for Stopped {
+impl<E: Into<AppError>> From<E> for ProfileTaskError {
     fn from(error: E) -> Self {
         Self::Failed(error.into())
     }
 }
 
-impl Listener {
+impl ProgressListener {
     pub fn new(lines: mpsc::Sender<TaskProgress>) -> Self {
         Self { progress: TaskProgress::default(), lines }
     }
 
-    fn count(&mut self, outcome: Outcome) {
+    fn count(&mut self, outcome: ProfileOutcome) {
         self.progress.seen += 1;
         match outcome {
-            Outcome::Changed => self.progress.changed += 1,
-            Outcome::Unchanged => self.progress.unchanged += 1,
-            Outcome::Failed(problem) => {
+            ProfileOutcome::Changed => self.progress.changed += 1,
+            ProfileOutcome::Unchanged => self.progress.unchanged += 1,
+            ProfileOutcome::Failed(problem) => {
                 self.progress.failed += 1;
                 self.progress.problems.push(problem);
             }
         }
     }
 
-    async fn report(&mut self) -> Result<(), Stopped> {
+    async fn report(&mut self) -> Result<(), ProfileTaskError> {
         let line = self.progress.clone();
         self.progress.problems.clear();
         match timeout(LISTENER_TIMEOUT, self.lines.send(line)).await {
             Ok(Ok(())) => Ok(()),
-            _ => Err(Stopped::Deserted),
+            _ => Err(ProfileTaskError::Disconnected),
         }
     }
 
     /// Sends the last report.
-    async fn end(mut self) -> Result<(), Stopped> {
+    async fn end(mut self) -> Result<(), ProfileTaskError> {
         self.progress.done = true;
         self.report().await
     }
 }
 
 impl TaskContext {
-    fn permit(&self) -> Result<ChangePermit, Failure> {
+    fn permit(&self) -> Result<ChangePermit, AppError> {
         ChangePermit::of_staff(&self.actor)
     }
 
-    async fn begin(&self, task: ProfileTask, note: &str) -> Result<(), Stopped> {
+    async fn begin(&self, task: ProfileTask, note: &str) -> Result<(), ProfileTaskError> {
         if !self.dry_run {
             self.ports.record(self.actor.clone(), AuditEvent::ProfilesBegun(task), None, note).await?;
         }
         Ok(())
     }
 
-    async fn finish(&self, task: ProfileTask, listener: Listener) -> Result<(), Stopped> {
+    async fn finish(&self, task: ProfileTask, listener: ProgressListener) -> Result<(), ProfileTaskError> {
         if !self.dry_run {
             let TaskProgress { changed, failed, .. } = listener.progress;
             let event = AuditEvent::ProfilesEnded { task, changed, failed };
@@ -195,13 +195,13 @@ impl TaskContext {
     }
 
     /// Writes the audit record that has to exist before the answers of these users change.
-    async fn note(&self, task: ProfileTask, people: &[&UserRef]) -> Result<(), Failure> {
+    async fn note(&self, task: ProfileTask, people: &[&UserRef]) -> Result<(), AppError> {
         let people =
             people.iter().map(|user| users::subject(&self.ports, user)).collect::<Result<Vec<_>, _>>()?;
         self.commit(AuditEvent::ProfilesTaken { task, people }, None).await
     }
 
-    async fn commit(&self, event: AuditEvent, subject: Option<KeyedHash>) -> Result<(), Failure> {
+    async fn commit(&self, event: AuditEvent, subject: Option<KeyedHash>) -> Result<(), AppError> {
         self.ports.commit(self.actor.clone(), Action::Record { event, subject }).await.map(drop)
     }
 
@@ -210,21 +210,21 @@ impl TaskContext {
         &self,
         task: ProfileTask,
         people: Vec<T>,
-        listener: &mut Listener,
+        listener: &mut ProgressListener,
         plan: F,
-    ) -> Result<(), Stopped>
+    ) -> Result<(), ProfileTaskError>
     where
         F: Fn(T) -> Fut,
-        Fut: Future<Output = Result<Plan, Stopped>>,
+        Fut: Future<Output = Result<ProfileAction, ProfileTaskError>>,
     {
         listener.report().await?;
         let mut plans = stream::iter(people).map(plan).buffered(CONCURRENT_USERS);
         let mut writes = Vec::new();
         while let Some(plan) = plans.next().await {
             match plan? {
-                Plan::Settled(outcome) => listener.count(outcome),
-                Plan::Write(_) if self.dry_run => listener.count(Outcome::Changed),
-                Plan::Write(write) => writes.push(write),
+                ProfileAction::Done(outcome) => listener.count(outcome),
+                ProfileAction::Write(_) if self.dry_run => listener.count(ProfileOutcome::Changed),
+                ProfileAction::Write(write) => writes.push(write),
             }
         }
         if !writes.is_empty() {
@@ -244,13 +244,13 @@ impl TaskContext {
     async fn go_over<F, Fut>(
         &self,
         directory: &dyn Directory,
-        listing: &Listing,
-        listener: &mut Listener,
+        listing: &UserFilter,
+        listener: &mut ProgressListener,
         act: F,
-    ) -> Result<(), Stopped>
+    ) -> Result<(), ProfileTaskError>
     where
         F: Fn(ListedUser) -> Fut,
-        Fut: Future<Output = Result<Outcome, Stopped>>,
+        Fut: Future<Output = Result<ProfileOutcome, ProfileTaskError>>,
     {
         let mut pages = directory.list(listing).await?;
         while let Some(page) = pages.next().await? {
@@ -270,7 +270,7 @@ impl TaskContext {
 fn steps<T>(people: Vec<T>) -> impl Iterator<Item = Vec<T>> {
     let mut people = people.into_iter();
     std::iter::from_fn(move || {
-        let step: Vec<T> = people.by_ref().take(STEP).collect();
+        let step: Vec<T> = people.by_ref().take(BATCH_SIZE).collect();
         (!step.is_empty()).then_some(step)
     })
 }
@@ -278,9 +278,9 @@ fn steps<T>(people: Vec<T>) -> impl Iterator<Item = Vec<T>> {
 /// Counts the users of a list. It reports after each page, since a long list takes time and the listener would give up.
 async fn count(
     directory: &dyn Directory,
-    listing: &Listing,
-    listener: &mut Listener,
-) -> Result<u64, Stopped> {
+    listing: &UserFilter,
+    listener: &mut ProgressListener,
+) -> Result<u64, ProfileTaskError> {
     listener.report().await?;
     let mut pages = directory.list(listing).await?;
     let mut users = 0;
@@ -292,16 +292,16 @@ async fn count(
 }
 
 /// The result for an error that affects only this user. Any other error ends the task.
-fn about(user: &str, error: DirectoryError) -> Result<Outcome, Stopped> {
+fn about(user: &str, error: DirectoryError) -> Result<ProfileOutcome, ProfileTaskError> {
     match error.reason {
-        DirectoryReason::AccessDenied
-        | DirectoryReason::Changed
-        | DirectoryReason::ForeignValue
-        | DirectoryReason::NotFound
-        | DirectoryReason::NoAnswer
-        | DirectoryReason::TooLarge
-        | DirectoryReason::Refused => {
-            Ok(Outcome::Failed(UserProblem::new(user, error.reason.code(), &error)))
+        DirectoryErrorKind::AccessDenied
+        | DirectoryErrorKind::Changed
+        | DirectoryErrorKind::ForeignValue
+        | DirectoryErrorKind::NotFound
+        | DirectoryErrorKind::NoResponse
+        | DirectoryErrorKind::TooLarge
+        | DirectoryErrorKind::Refused => {
+            Ok(ProfileOutcome::Failed(UserProblem::new(user, error.reason.code(), &error)))
         }
         _ => Err(error.into()),
     }

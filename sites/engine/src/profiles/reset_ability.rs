@@ -13,7 +13,7 @@ use passquorum_domain::policy::workflow::{
     Activity, AuthenticationMethod, CodeAddress, Factor, WorkflowKind,
 };
 use passquorum_domain::ports::DirectoryError;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 
@@ -28,7 +28,7 @@ pub struct ResetProofs<'c> {
 
 /// What is known of a user apart from their credentials.
 #[derive(Clone, Copy)]
-pub struct Registrant {
+pub struct UserRegistration {
     pub subject: KeyedHash,
     /// Whether they have done what *Register* asks for.
     pub is_registered: bool,
@@ -70,11 +70,11 @@ impl<'c> ResetProofs<'c> {
         self.steps == other.steps
     }
 
-    pub(super) fn presumes_factor(&self, state: &State, subject: KeyedHash) -> bool {
+    pub(super) fn presumes_factor(&self, state: &RealmState, subject: KeyedHash) -> bool {
         factor_status::is_any_presumed_held(state, &self.config.general.factors, subject, self.policy)
     }
 
-    fn ever_had_factor(&self, state: &State, subject: KeyedHash) -> bool {
+    fn ever_had_factor(&self, state: &RealmState, subject: KeyedHash) -> bool {
         match &self.factors {
             Some(status) => *status != FactorStatus::NeverHad,
             None => self.presumes_factor(state, subject) || state.ever_had_factor(subject),
@@ -82,7 +82,7 @@ impl<'c> ResetProofs<'c> {
     }
 
     /// A user with neither a registration nor a factor never counts, although a code by email might reach them.
-    pub fn are_passed_by(&self, state: &State, user: Registrant) -> bool {
+    pub fn are_passed_by(&self, state: &RealmState, user: UserRegistration) -> bool {
         (user.is_registered || self.presumes_factor(state, user.subject))
             && self.usable_methods(state, user, |_| true).is_some()
     }
@@ -90,8 +90,8 @@ impl<'c> ResetProofs<'c> {
     /// The user's methods that count for the reset, if they are enough.
     pub(super) fn usable_methods(
         &self,
-        state: &State,
-        user: Registrant,
+        state: &RealmState,
+        user: UserRegistration,
         gets_email: impl Fn(CodeAddress) -> bool,
     ) -> Option<Vec<ListedMethod>> {
         let has = |factor: &Factor| match &self.factors {

@@ -1,10 +1,10 @@
 //! Whether one user can reset their own password now, and if not, the first thing in their way.
 
-use super::profile_store::Stored;
-use super::reset_ability::{Registrant, ResetProofs};
+use super::profile_store::StoredProfile;
+use super::reset_ability::{ResetProofs, UserRegistration};
 use super::user_methods;
-use crate::failure::Failure;
-use crate::locale::{Key, Message};
+use crate::error::AppError;
+use crate::locale::{Message, MessageKey};
 use crate::methods::FactorOwner;
 use crate::methods::factor_status::FactorStatus;
 use crate::ports::Ports;
@@ -14,7 +14,7 @@ use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::workflow::{Activity, CodeAddress, Factor, WorkflowKind};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::outcome::Rejection;
 use serde::Serialize;
 
@@ -43,15 +43,15 @@ pub enum ResetObstacle {
 impl From<ResetObstacle> for ResetVerdict {
     fn from(obstacle: ResetObstacle) -> Self {
         let text = match obstacle {
-            ResetObstacle::NoPolicy => Key("verdict-no-policy"),
-            ResetObstacle::NotOffered => Key("verdict-not-offered"),
-            ResetObstacle::Disabled => Key("verdict-disabled"),
-            ResetObstacle::PasswordManaged => Key("verdict-password-managed"),
-            ResetObstacle::Staff => Key("verdict-staff"),
-            ResetObstacle::NoNotification => Key("verdict-no-notification"),
-            ResetObstacle::Locked => Key("verdict-locked"),
-            ResetObstacle::NotRegistered => Key("verdict-not-registered"),
-            ResetObstacle::TooFewMethods => Key("verdict-too-few"),
+            ResetObstacle::NoPolicy => MessageKey("verdict-no-policy"),
+            ResetObstacle::NotOffered => MessageKey("verdict-not-offered"),
+            ResetObstacle::Disabled => MessageKey("verdict-disabled"),
+            ResetObstacle::PasswordManaged => MessageKey("verdict-password-managed"),
+            ResetObstacle::Staff => MessageKey("verdict-staff"),
+            ResetObstacle::NoNotification => MessageKey("verdict-no-notification"),
+            ResetObstacle::Locked => MessageKey("verdict-locked"),
+            ResetObstacle::NotRegistered => MessageKey("verdict-not-registered"),
+            ResetObstacle::TooFewMethods => MessageKey("verdict-too-few"),
         };
         Self { can_reset: false, obstacle: Some(obstacle), text: text.into() }
     }
@@ -61,11 +61,11 @@ impl ResetVerdict {
     /// Checks what *Forgot My Password* checks, apart from scripts. What the user cannot change by registering comes first.
     pub async fn of(
         ports: &Ports,
-        state: &State,
+        state: &RealmState,
         policy: &ManagementPolicy,
         DirectoryMatch { record, directory }: &DirectoryMatch,
-        stored: &Stored,
-    ) -> Result<Self, Failure> {
+        stored: &StoredProfile,
+    ) -> Result<Self, AppError> {
         let config = state.config().ok_or(Rejection::NoRealm)?;
         let now = ports.now();
         let subject = users::subject(ports, &record.user)?;
@@ -91,7 +91,7 @@ impl ResetVerdict {
             return Ok(obstacle.into());
         }
 
-        let has_answers = matches!(stored, Stored::Profile(registered) if registered.has_questions());
+        let has_answers = matches!(stored, StoredProfile::Profile(registered) if registered.has_questions());
         let is_registered = has_answers || user_methods::has_any(state, subject);
         let gets_email = |to| {
             (to != CodeAddress::Private && notify::address(record).is_some())
@@ -104,13 +104,16 @@ impl ResetVerdict {
             if is_registered { ResetObstacle::TooFewMethods } else { ResetObstacle::NotRegistered };
         let proofs = ResetProofs::at(config, policy, now).for_user(ports, &record.user, factors).await?;
         Ok(
-            match proofs.usable_methods(state, Registrant { subject, is_registered, has_answers }, gets_email)
-            {
+            match proofs.usable_methods(
+                state,
+                UserRegistration { subject, is_registered, has_answers },
+                gets_email,
+            ) {
                 Some(methods) => {
                     Self { can_reset: true, obstacle: None, text: can_reset_with(config, &methods) }
                 }
                 None if needs_passcode => {
-                    Self { text: Key("verdict-needs-passcode").into(), ..Self::from(obstacle) }
+                    Self { text: MessageKey("verdict-needs-passcode").into(), ..Self::from(obstacle) }
                 }
                 None => obstacle.into(),
             },
@@ -121,15 +124,17 @@ impl ResetVerdict {
 fn can_reset_with(config: &RealmConfig, methods: &[ListedMethod]) -> Message {
     let name = |method: &ListedMethod| -> Message {
         match method {
-            ListedMethod::Questions => Key("with-questions").into(),
-            ListedMethod::EmailCode => Key("with-email-code").into(),
-            ListedMethod::Factor(Factor::App) => Key("with-app").into(),
-            ListedMethod::Factor(Factor::Passkey) => Key("with-passkey").into(),
-            ListedMethod::Factor(Factor::RecoveryCode) => Key("with-recovery-code").into(),
+            ListedMethod::Questions => MessageKey("with-questions").into(),
+            ListedMethod::EmailCode => MessageKey("with-email-code").into(),
+            ListedMethod::Factor(Factor::App) => MessageKey("with-app").into(),
+            ListedMethod::Factor(Factor::Passkey) => MessageKey("with-passkey").into(),
+            ListedMethod::Factor(Factor::RecoveryCode) => MessageKey("with-recovery-code").into(),
             ListedMethod::Factor(outside) => config.general.factors.label(outside).into(),
         }
     };
-    let list =
-        methods.iter().map(name).reduce(|list, next| Key("list-of").with("list", list).with("next", next));
-    list.map_or(Key("verdict-can").into(), |list| Key("verdict-can-with").with("methods", list))
+    let list = methods
+        .iter()
+        .map(name)
+        .reduce(|list, next| MessageKey("list-of").with("list", list).with("next", next));
+    list.map_or(MessageKey("verdict-can").into(), |list| MessageKey("verdict-can-with").with("methods", list))
 }

@@ -5,11 +5,11 @@
 //! identities of the scopes' group members and of users with a profile. It stores nothing. A domain that does not answer is left out and
 //! named, so that the numbers of the others still appear.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::passwords::age;
 use crate::ports::Ports;
-use crate::profiles::profile_tasks::Stopped;
-use crate::profiles::reset_ability::{Registrant, ResetProofs};
+use crate::profiles::profile_tasks::ProfileTaskError;
+use crate::profiles::reset_ability::{ResetProofs, UserRegistration};
 use crate::profiles::user_methods;
 use crate::users;
 use crate::users::standing;
@@ -18,10 +18,10 @@ use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, ObjectGuid, UserId};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::profile::RequirementsDigest;
-use passquorum_domain::policy::scope::{Belonging, UserScope};
+use passquorum_domain::policy::scope::{ScopeMemberships, UserScope};
 use passquorum_domain::policy::workflow::WorkflowKind;
-use passquorum_domain::ports::history::{CountedUser, Registration};
-use passquorum_domain::ports::{Directory, HavingProfile, Listing};
+use passquorum_domain::ports::history::{CensusRegistration, CensusUser};
+use passquorum_domain::ports::{Directory, ProfileFilter, UserFilter};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
@@ -39,13 +39,13 @@ pub struct UserCount {
     pub policies: Vec<PolicyCount>,
     /// The domains whose users were not counted, or only in part.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub left_out: Vec<LeftOut>,
+    pub left_out: Vec<SkippedDomain>,
     /// Users who have to register or update, if the caller asked for names. Each report has only those since the last one.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    people: Vec<UserToAct>,
+    people: Vec<PendingUser>,
     /// The users since the last report, for a census.
     #[serde(skip)]
-    found: Vec<CountedUser>,
+    found: Vec<CensusUser>,
     /// Whether the count is finished.
     pub done: bool,
 }
@@ -77,27 +77,27 @@ pub struct PolicyCount {
 
 /// A user who has to register or update their profile. If several connections show the user, each may name them.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-struct UserToAct {
+struct PendingUser {
     /// The logon name, with the alias of the connection.
     user: String,
     policy: PolicyId,
-    must: Must,
+    must: RequiredAction,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
-enum Must {
+enum RequiredAction {
     Register,
     Update,
 }
 
 /// The users whom a count names.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Naming {
-    Nobody,
+pub enum UserListMode {
+    None,
     /// Those who have to register or update.
-    ThoseToAct,
-    Everybody,
+    Pending,
+    All,
 }
 
 #[derive(Clone, Copy)]
@@ -111,26 +111,26 @@ struct UserStatus {
 }
 
 impl UserStatus {
-    fn must(self) -> Option<Must> {
+    fn must(self) -> Option<RequiredAction> {
         match self {
-            Self { can_reset: false, .. } => Some(Must::Register),
-            Self { must_update: true, .. } => Some(Must::Update),
+            Self { can_reset: false, .. } => Some(RequiredAction::Register),
+            Self { must_update: true, .. } => Some(RequiredAction::Update),
             _ => None,
         }
     }
 
-    fn registration(self) -> Registration {
+    fn registration(self) -> CensusRegistration {
         match self.must() {
-            Some(Must::Register) => Registration::Missing,
-            Some(Must::Update) => Registration::Outdated,
-            None => Registration::Current,
+            Some(RequiredAction::Register) => CensusRegistration::Missing,
+            Some(RequiredAction::Update) => CensusRegistration::Outdated,
+            None => CensusRegistration::Current,
         }
     }
 }
 
 /// A domain that did not answer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct LeftOut {
+pub struct SkippedDomain {
     /// The alias of its connection.
     pub domain: String,
     pub code: &'static str,
@@ -143,10 +143,13 @@ pub async fn within(
     ports: &Ports,
     config: &RealmConfig,
     only: PolicyId,
-) -> Result<Option<UserCount>, Failure> {
+) -> Result<Option<UserCount>, AppError> {
     let mut last = None;
-    match timeout(limit, gather(ports, config, Some(only), Naming::Nobody, |counted| last = Some(counted)))
-        .await
+    match timeout(
+        limit,
+        gather(ports, config, Some(only), UserListMode::None, |counted| last = Some(counted)),
+    )
+    .await
     {
         Ok(Err(why)) => Err(why),
         Ok(Ok(())) | Err(_) => Ok(last),
@@ -156,7 +159,7 @@ pub async fn within(
 /// How many users can reset their password under a configuration. None if not all could be counted in time.
 pub async fn who_can_reset(limit: Duration, ports: &Ports, config: &RealmConfig) -> Option<u64> {
     let mut last = None;
-    timeout(limit, gather(ports, config, None, Naming::Nobody, |counted| last = Some(counted)))
+    timeout(limit, gather(ports, config, None, UserListMode::None, |counted| last = Some(counted)))
         .await
         .ok()?
         .ok()?;
@@ -173,18 +176,18 @@ pub async fn who_can_reset(limit: Duration, ports: &Ports, config: &RealmConfig)
 pub async fn with_users(
     ports: &Ports,
     config: &RealmConfig,
-) -> Result<(UserCount, Vec<CountedUser>), Failure> {
+) -> Result<(UserCount, Vec<CensusUser>), AppError> {
     let mut last = None;
     let mut users = BTreeMap::new();
     let began = ports.now();
     let take = |mut counted: UserCount| {
         // A user whom several connections show comes again if an earlier policy serves them there.
-        users.extend(counted.found.drain(..).map(|user| (user.subject, CountedUser { seen: began, ..user })));
+        users.extend(counted.found.drain(..).map(|user| (user.subject, CensusUser { seen: began, ..user })));
         last = Some(counted);
     };
-    gather(ports, config, None, Naming::Everybody, take).await?;
-    let counted = last.ok_or_else(|| Failure::internal("a count of users ended without a result"))?;
-    let is_whole = |user: &CountedUser| {
+    gather(ports, config, None, UserListMode::All, take).await?;
+    let counted = last.ok_or_else(|| AppError::internal("a count of users ended without a result"))?;
+    let is_whole = |user: &CensusUser| {
         let alias = config.connection(user.connection).map(|connection| &connection.alias);
         counted.left_out.iter().all(|out| Some(&out.domain) != alias)
     };
@@ -197,9 +200,9 @@ async fn gather(
     ports: &Ports,
     config: &RealmConfig,
     only: Option<PolicyId>,
-    naming: Naming,
+    naming: UserListMode,
     mut take: impl FnMut(UserCount),
-) -> Result<(), Failure> {
+) -> Result<(), AppError> {
     let (line, mut told) = mpsc::channel(1);
     let work = async move { count(ports, config, only, naming, &line).await };
     let listen = async {
@@ -208,7 +211,7 @@ async fn gather(
         }
     };
     match join(work, listen).await {
-        (Err(Stopped::Failed(why)), ()) => Err(why),
+        (Err(ProfileTaskError::Failed(why)), ()) => Err(why),
         _ => Ok(()),
     }
 }
@@ -218,9 +221,9 @@ pub async fn count(
     ports: &Ports,
     config: &RealmConfig,
     only: Option<PolicyId>,
-    naming: Naming,
+    naming: UserListMode,
     line: &mpsc::Sender<UserCount>,
-) -> Result<(), Stopped> {
+) -> Result<(), ProfileTaskError> {
     let blank = |policy: &ManagementPolicy| PolicyCount {
         id: policy.id,
         name: policy.name.clone(),
@@ -251,21 +254,21 @@ pub async fn count(
     let connections: Vec<_> = config.connections.iter().filter(is_wanted).collect();
     let mut is_any_counted = connections.is_empty();
     let mut failure = None;
-    let mut tally = Tally::over(&connections);
+    let mut tally = CountedUserMap::over(&connections);
     for connection in connections {
         match count_in(&mut counted, &mut tally, ports, config, connection, naming, line).await {
             Ok(()) => is_any_counted = true,
-            Err(Stopped::Deserted) => return Err(Stopped::Deserted),
-            Err(Stopped::Failed(why)) => {
+            Err(ProfileTaskError::Disconnected) => return Err(ProfileTaskError::Disconnected),
+            Err(ProfileTaskError::Failed(why)) => {
                 let domain = connection.alias.clone();
                 let code = why.code.as_str();
-                counted.left_out.push(LeftOut { domain, code, why: said(&why) });
+                counted.left_out.push(SkippedDomain { domain, code, why: said(&why) });
                 failure = failure.or(Some(why));
             }
         }
     }
     match failure {
-        Some(why) if !is_any_counted => Err(Stopped::Failed(why)),
+        Some(why) if !is_any_counted => Err(ProfileTaskError::Failed(why)),
         _ => {
             counted.done = true;
             send_count(line, &counted).await
@@ -279,18 +282,18 @@ fn connections_of<'c>(policies: impl Iterator<Item = &'c ManagementPolicy>) -> B
 }
 
 /// The text of a failure for administrators.
-fn said(failure: &Failure) -> String {
+fn said(failure: &AppError) -> String {
     failure.cause.clone().unwrap_or_else(|| failure.what().to_string())
 }
 
-async fn send_count(line: &mpsc::Sender<UserCount>, counted: &UserCount) -> Result<(), Stopped> {
-    line.send(counted.clone()).await.map_err(|_| Stopped::Deserted)
+async fn send_count(line: &mpsc::Sender<UserCount>, counted: &UserCount) -> Result<(), ProfileTaskError> {
+    line.send(counted.clone()).await.map_err(|_| ProfileTaskError::Disconnected)
 }
 
 /// The policy and status under which each user was counted. Only needed if several connections may show the same users.
-struct Tally(Option<HashMap<UserId, (Option<usize>, UserStatus)>>);
+struct CountedUserMap(Option<HashMap<UserId, (Option<usize>, UserStatus)>>);
 
-impl Tally {
+impl CountedUserMap {
     fn over(connections: &[&DomainConnection]) -> Self {
         let mut pairs = connections
             .iter()
@@ -348,19 +351,19 @@ impl UserCount {
 
 async fn count_in(
     counted: &mut UserCount,
-    tally: &mut Tally,
+    tally: &mut CountedUserMap,
     ports: &Ports,
     config: &RealmConfig,
     connection: &DomainConnection,
-    naming: Naming,
+    naming: UserListMode,
     line: &mpsc::Sender<UserCount>,
-) -> Result<(), Stopped> {
+) -> Result<(), ProfileTaskError> {
     let directory = ports.directories.open(connection.id).await?;
     let directory = directory.as_ref();
     let scopes = config.policies.iter().flat_map(|policy| &policy.scope);
     let scopes: Vec<_> = scopes.filter(|scope| scope.connection == connection.id).collect();
     // A census also needs each user's password policy, if one of them ends passwords.
-    let has_ages = naming == Naming::Everybody && age::possible_ends(config, ports.now()).next().is_some();
+    let has_ages = naming == UserListMode::All && age::possible_ends(config, ports.now()).next().is_some();
     let of_passwords = || config.password_scopes(connection.id).filter(|_| has_ages).map(|(_, scope)| scope);
     // Only a delegated policy treats staff differently.
     let has_delegated = config.policies.iter().any(|policy| config.is_delegated(policy.id));
@@ -376,18 +379,18 @@ async fn count_in(
     note_gone(counted, config, connection.id, &gone);
     let mut members: BTreeMap<&DistinguishedName, HashSet<ObjectGuid>> = BTreeMap::new();
     for group in groups.into_iter().filter(|group| !gone.contains(group)) {
-        let listing = Listing { member_of: Some(group.clone()), ..Listing::default() };
+        let listing = UserFilter { member_of: Some(group.clone()), ..UserFilter::default() };
         members.insert(group, identities(directory, &listing, line, counted).await?);
     }
-    let having = Listing { profile: HavingProfile::Anywhere, ..Listing::default() };
+    let having = UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
     let registered = identities(directory, &having, line, counted).await?;
     let requirements: Vec<_> =
         config.policies.iter().map(|policy| RequirementsDigest::of(&policy.qa)).collect();
     let mut outdated: BTreeMap<RequirementsDigest, HashSet<ObjectGuid>> = BTreeMap::new();
     for requirements in &requirements {
         if !outdated.contains_key(requirements) {
-            let profile = HavingProfile::MadeUnderOthers(*requirements);
-            let listing = Listing { profile, ..Listing::default() };
+            let profile = ProfileFilter::DigestOtherThan(*requirements);
+            let listing = UserFilter { profile, ..UserFilter::default() };
             outdated.insert(*requirements, identities(directory, &listing, line, counted).await?);
         }
     }
@@ -397,14 +400,14 @@ async fn count_in(
     let proofs: Vec<_> = config.policies.iter().map(|policy| ResetProofs::of(config, policy)).collect();
 
     let mut pages =
-        directory.list(&Listing { expiry: naming == Naming::Everybody, ..Listing::default() }).await?;
+        directory.list(&UserFilter { expiry: naming == UserListMode::All, ..UserFilter::default() }).await?;
     while let Some(page) = pages.next().await? {
         for listed in page {
             let guid = listed.user.guid;
             let holding = members.iter().filter(|(_, members)| members.contains(&guid));
             let lies_in = ous.iter().filter(|ou| listed.dn.is_within(ou));
             let to = holding.map(|(group, _)| *group).chain(lies_in.copied()).cloned().collect();
-            let belonging = Belonging { to, gone: gone.clone(), ..Belonging::default() };
+            let belonging = ScopeMemberships { to, gone: gone.clone(), ..ScopeMemberships::default() };
             let serves = |scope: &UserScope| scope.connection == connection.id && scope.includes(&belonging);
             let subject = users::subject(ports, &listed.user)?;
             let is_staff = belonging.to.iter().any(|group| local_staff.contains(&group))
@@ -419,7 +422,7 @@ async fn count_in(
             let answers_count =
                 policy.is_none_or(|policy| user_methods::answers_count(policy, &state, subject));
             let is_registered = (has_profile && answers_count) || has_enough;
-            let user = Registrant { subject, is_registered, has_answers: has_profile };
+            let user = UserRegistration { subject, is_registered, has_answers: has_profile };
             let reset = place.and_then(|index| proofs.get(index));
             let status = UserStatus {
                 registered: is_registered,
@@ -434,8 +437,8 @@ async fn count_in(
             };
             let counts = tally.count(counted, config.user_id(&listed.user), place, status);
             let name = || format!("{}\\{}", connection.alias, listed.account);
-            if naming == Naming::Everybody && counts {
-                counted.found.push(CountedUser {
+            if naming == UserListMode::All && counts {
+                counted.found.push(CensusUser {
                     subject,
                     connection: connection.id,
                     name: name(),
@@ -446,12 +449,12 @@ async fn count_in(
                     seen: now,
                 });
             }
-            if naming == Naming::ThoseToAct
+            if naming == UserListMode::Pending
                 && counts
                 && let Some(policy) = policy
                 && let Some(must) = status.must()
             {
-                counted.people.push(UserToAct { user: name(), policy: policy.id, must });
+                counted.people.push(PendingUser { user: name(), policy: policy.id, must });
             }
         }
         send_count(line, counted).await?;
@@ -477,10 +480,10 @@ fn note_gone(
 
 async fn identities(
     directory: &dyn Directory,
-    listing: &Listing,
+    listing: &UserFilter,
     line: &mpsc::Sender<UserCount>,
     counted: &UserCount,
-) -> Result<HashSet<ObjectGuid>, Stopped> {
+) -> Result<HashSet<ObjectGuid>, ProfileTaskError> {
     let mut pages = directory.list(listing).await?;
     let mut found = HashSet::new();
     while let Some(page) = pages.next().await? {

@@ -3,10 +3,10 @@
 //!
 //! Administrators reach every user of a connection here, also staff, for whom the helpdesk does nothing.
 
-use crate::failure::Failure;
+use crate::error::AppError;
+use crate::methods::credential_emails::CredentialOwner;
 use crate::methods::credentials::CredentialSummary;
 use crate::methods::guard::ChangePermit;
-use crate::methods::method_mails::Owner;
 use crate::methods::passcodes::{NewPasscode, PasscodeSource};
 use crate::methods::{credential_changes, credentials, factor_status, passcodes};
 use crate::ports::Ports;
@@ -16,12 +16,12 @@ use passquorum_domain::authentication::credential::{Credential, CredentialKind};
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::LoginName;
-use passquorum_domain::mail::MailTemplate;
+use passquorum_domain::email::EmailTemplate;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::methods::{ListedMethod, MethodList};
 use passquorum_domain::policy::scope::ScopeDecision;
-use passquorum_domain::policy::workflow::{Activity, Registrable, WorkflowKind};
-use passquorum_domain::state::State;
+use passquorum_domain::policy::workflow::{Activity, RegistrableMethod, WorkflowKind};
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
@@ -30,13 +30,13 @@ use passquorum_domain::types::time::{Span, Timestamp};
 use serde::Serialize;
 
 /// Whether a user has a credential that can still prove who they are.
-pub fn has_any(state: &State, subject: KeyedHash) -> bool {
+pub fn has_any(state: &RealmState, subject: KeyedHash) -> bool {
     state.credentials(subject).any(Credential::is_usable)
 }
 
 /// Whether a user who is not privileged could pass a list. The realm cannot know who holds a token, a number in the directory or a
 /// mailbox, so these count for everybody.
-fn pass_list(list: &MethodList, state: &State, subject: KeyedHash, has_answers: bool) -> bool {
+fn pass_list(list: &MethodList, state: &RealmState, subject: KeyedHash, has_answers: bool) -> bool {
     let Some(config) = state.config() else { return false };
     let holds = |method: &&ListedMethod| match method {
         ListedMethod::Questions => has_answers,
@@ -50,7 +50,7 @@ fn pass_list(list: &MethodList, state: &State, subject: KeyedHash, has_answers: 
 }
 
 /// Whether answers to security questions make a user registered, with whatever else they have.
-pub fn answers_count(policy: &ManagementPolicy, state: &State, subject: KeyedHash) -> bool {
+pub fn answers_count(policy: &ManagementPolicy, state: &RealmState, subject: KeyedHash) -> bool {
     policy
         .methods
         .as_ref()
@@ -61,7 +61,7 @@ pub fn answers_count(policy: &ManagementPolicy, state: &State, subject: KeyedHas
 /// have a credential, and the policy's *Register* would let them finish with what they have.
 pub fn are_enough(
     policy: &ManagementPolicy,
-    state: &State,
+    state: &RealmState,
     subject: KeyedHash,
     has_private_address: bool,
 ) -> bool {
@@ -77,7 +77,8 @@ pub fn are_enough(
             Activity::RegisterMethods(settings) => {
                 let kinds = settings.offered.iter().filter_map(|what| what.credential());
                 let kinds = kinds.filter(|kind| credentials::has(state, subject, *kind)).count();
-                let address = has_private_address && settings.offered.contains(&Registrable::PrivateAddress);
+                let address =
+                    has_private_address && settings.offered.contains(&RegistrableMethod::PrivateAddress);
                 if kinds + usize::from(address) < settings.least.into() {
                     return false;
                 }
@@ -118,7 +119,7 @@ pub struct UserMethods {
 
 /// The credentials to remove.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Which {
+pub enum CredentialSelection {
     One(CredentialId),
     All,
 }
@@ -130,12 +131,12 @@ struct UserCredentials {
     credentials: Vec<CredentialSummary>,
 }
 
-async fn find(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<UserCredentials, Failure> {
-    let missing = |why: &'static str| Err(Failure::new(ErrorCode::NotFound).saying(why));
+async fn find(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<UserCredentials, AppError> {
+    let missing = |why: &'static str| Err(AppError::new(ErrorCode::NotFound).saying(why));
     let matches = match users::find(ports, config, name).await? {
         UserMatch::One(matches) => matches,
-        UserMatch::Nobody => return missing("No user has this name."),
-        UserMatch::Several => {
+        UserMatch::NotFound => return missing("No user has this name."),
+        UserMatch::Ambiguous => {
             return missing("Several users have this name. Use DOMAIN\\name or the user principal name.");
         }
     };
@@ -147,7 +148,7 @@ async fn find(ports: &Ports, config: &RealmConfig, name: &LoginName) -> Result<U
     Ok(UserCredentials { matches, name, subject, credentials })
 }
 
-pub async fn list(ports: &Ports, name: &LoginName) -> Result<UserMethods, Failure> {
+pub async fn list(ports: &Ports, name: &LoginName) -> Result<UserMethods, AppError> {
     let UserCredentials { name, credentials, .. } =
         find(ports, &*ports.current_config().await?, name).await?;
     Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
@@ -158,17 +159,18 @@ pub async fn remove(
     ports: &Ports,
     actor: &Actor,
     name: &LoginName,
-    which: Which,
-) -> Result<UserMethods, Failure> {
+    which: CredentialSelection,
+) -> Result<UserMethods, AppError> {
     let config = ports.current_config().await?;
     let UserCredentials { matches, name, subject, mut credentials } = find(ports, &config, name).await?;
-    credentials.retain(|listed| [Which::All, Which::One(listed.id)].contains(&which));
-    if credentials.is_empty() && which != Which::All {
+    credentials
+        .retain(|listed| [CredentialSelection::All, CredentialSelection::One(listed.id)].contains(&which));
+    if credentials.is_empty() && which != CredentialSelection::All {
         let why = "This user has no method with this id. List their methods again.";
-        return Err(Failure::new(ErrorCode::NotFound).saying(why));
+        return Err(AppError::new(ErrorCode::NotFound).saying(why));
     }
     let policy = users::likely(&config, &matches).await?;
-    let owner = Owner { user: &matches.first.record.user, subject, policy, language: None };
+    let owner = CredentialOwner { user: &matches.first.record.user, subject, policy, language: None };
     for listed in &credentials {
         credential_changes::remove_and_notify(ports, &ChangePermit::of_staff(actor)?, &owner, listed, &name)
             .await?;
@@ -190,11 +192,11 @@ pub async fn assign_passcode(
     actor: &Actor,
     name: &LoginName,
     life: Span,
-) -> Result<UserPasscode, Failure> {
+) -> Result<UserPasscode, AppError> {
     let config = ports.current_config().await?;
     let UserCredentials { matches, name, subject, .. } = find(ports, &config, name).await?;
     if *actor == Actor::Administrator(subject) {
-        return Err(Failure::bad_input(
+        return Err(AppError::bad_input(
             "This is your own account. Ask another administrator, or use passquorum methods passcode.",
         ));
     }
@@ -225,15 +227,16 @@ pub async fn assign_passcode(
         Some(_) => None,
     };
     if let Some(why) = why_unusable {
-        return Err(Failure::bad_input(why));
+        return Err(AppError::bad_input(why));
     }
-    let passcode = NewPasscode::generate(ports, PasscodeSource::Administrator, subject, PasscodeText::USUAL)?;
+    let passcode =
+        NewPasscode::generate(ports, PasscodeSource::Administrator, subject, PasscodeText::DEFAULT_LENGTH)?;
     let until = ports.now().plus(life);
     let action = passcode.assignment(ports, record, life);
     ports.commit_with(actor.clone(), action, Some(ports.seal_detail(&name)?)).await?;
     let task = "Administrator: assign passcode";
     if let Some(policy) = serving.map(|(policy, _)| policy).or(config.policies.first()) {
-        notify::helped(ports, actor.clone(), policy, record, subject, task, MailTemplate::PasscodeAssigned)
+        notify::helped(ports, actor.clone(), policy, record, subject, task, EmailTemplate::PasscodeAssigned)
             .await;
     }
     Ok(UserPasscode { user: name, passcode: passcode.text.grouped().to_string(), until })
@@ -244,11 +247,11 @@ pub async fn withdraw_passcode(
     ports: &Ports,
     actor: &Actor,
     name: &LoginName,
-) -> Result<UserMethods, Failure> {
+) -> Result<UserMethods, AppError> {
     let UserCredentials { name, subject, credentials, .. } =
         find(ports, &*ports.current_config().await?, name).await?;
     if !passcodes::withdraw(ports, actor, subject, &name).await? {
-        return Err(Failure::new(ErrorCode::NotFound).saying("This user has no passcode."));
+        return Err(AppError::new(ErrorCode::NotFound).saying("This user has no passcode."));
     }
     Ok(UserMethods { user: name, credentials: credentials.iter().map(CredentialJson::from).collect() })
 }

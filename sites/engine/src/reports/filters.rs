@@ -1,17 +1,17 @@
 //! The filters of a report as a reader types them, and the query that they mean.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use crate::users::{self, UserMatch};
 use passquorum_domain::config::{RealmConfig, ReportKind};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_reports::{ActionFilter, Calendar, Day, Query};
+use passquorum_reports::{ActionFilter, Calendar, Day, ReportQuery};
 use std::fmt::Display;
 
 /// The length of a period that the reader leaves open.
-const USUAL_DAYS: u16 = 30;
+const DEFAULT_PERIOD_DAYS: u16 = 30;
 
 /// An empty text is no filter.
 #[derive(Default)]
@@ -44,16 +44,16 @@ impl ReportFilters {
         kind: ReportKind,
         config: &RealmConfig,
         now: Timestamp,
-    ) -> Result<Query, FilterError> {
+    ) -> Result<ReportQuery, FilterError> {
         let day = |field, label, text: &str| {
             given(text).map(str::parse::<Day>).transpose().map_err(|why| FilterError::new(field, label, why))
         };
         let first = day("from", "From", &self.from)?;
         let last = day("to", "To", &self.to)?;
         let today = Calendar::of(config).day(now);
-        let mut query = Query::around(kind, today, USUAL_DAYS);
+        let mut query = ReportQuery::around(kind, today, DEFAULT_PERIOD_DAYS);
         let usual = query.period;
-        let length = i64::from(USUAL_DAYS) - 1;
+        let length = i64::from(DEFAULT_PERIOD_DAYS) - 1;
         // A date that is given alone moves the other end, unless the report begins today and can go on doing so.
         let moved = last.filter(|last| usual.first < today || *last < today).map(|last| last.plus(-length));
         query.period.first = first.or(moved.filter(|first| *first < usual.first)).unwrap_or(usual.first);
@@ -70,7 +70,7 @@ impl ReportFilters {
         let policies = config.policies.iter().map(|one| (one.name.as_str(), one.id.to_string(), one.id));
         let domains = config.user_connections().map(|one| (one.alias.as_str(), one.id.to_string(), one.id));
         let actions = ActionFilter::ALL.into_iter().map(|one| (one.name, one.label.to_owned(), one));
-        Ok(Query {
+        Ok(ReportQuery {
             policy: chosen(&self.policy, policies)
                 .map_err(|why| FilterError::new("policy", "Policy", why))?,
             connection: chosen(&self.domain, domains)
@@ -105,15 +105,15 @@ pub async fn user_named(
     ports: &Ports,
     config: &RealmConfig,
     typed: &str,
-) -> Result<Result<KeyedHash, FilterError>, Failure> {
+) -> Result<Result<KeyedHash, FilterError>, AppError> {
     let found = match LoginName::parse(typed) {
         Ok(name) => users::find(ports, config, &name).await?,
-        Err(_) => UserMatch::Nobody,
+        Err(_) => UserMatch::NotFound,
     };
     let subjects = match found {
         UserMatch::One(matches) => vec![users::subject(ports, matches.user())?],
-        UserMatch::Several => Vec::new(),
-        UserMatch::Nobody => {
+        UserMatch::Ambiguous => Vec::new(),
+        UserMatch::NotFound => {
             let is_meant = |name: &str| passquorum_text::same(name, typed);
             let users = ports.history.users().await?.into_iter();
             let named = users

@@ -1,9 +1,9 @@
 //! The account of a run's user, as one request reads it from the directory.
 
-use super::{Context, Subject, basis};
-use crate::failure::Failure;
-use crate::locale::Key;
-use crate::users::standing::Standing;
+use super::{RunContext, RunSubject, proof_basis};
+use crate::error::AppError;
+use crate::locale::MessageKey;
+use crate::users::standing::UserStanding;
 use crate::users::{self, standing};
 use passquorum_domain::directory::{UserRecord, UserRef};
 use passquorum_domain::ports::{Directory, PasswordOwner};
@@ -11,13 +11,13 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::types::error_code::ErrorCode;
 use std::sync::Arc;
 
-impl Context<'_> {
-    pub async fn directory(&self, user: &UserRef) -> Result<Arc<dyn Directory>, Failure> {
+impl RunContext<'_> {
+    pub async fn directory(&self, user: &UserRef) -> Result<Arc<dyn Directory>, AppError> {
         Ok(self.app.ports.directories.open(user.connection).await?)
     }
 
     /// What a new password depends on. A request reads it once, before it changes anything.
-    pub(crate) async fn password_owner(&self) -> Result<&PasswordOwner, Failure> {
+    pub(crate) async fn password_owner(&self) -> Result<&PasswordOwner, AppError> {
         let user = self.known_user()?;
         let read = async || Ok(self.directory(user).await?.password_owner(user).await?);
         self.password_owner.get_or_try_init(read).await
@@ -25,16 +25,16 @@ impl Context<'_> {
 
     /// The user's present standing. Fails if the run's policy no longer serves them, or if they have become privileged: their proofs
     /// were those of an ordinary user.
-    pub(crate) async fn standing(&self) -> Result<Standing, Failure> {
+    pub(crate) async fn standing(&self) -> Result<UserStanding, AppError> {
         self.standing.get_or_try_init(|| self.read_standing()).await.copied()
     }
 
-    async fn read_standing(&self) -> Result<Standing, Failure> {
+    async fn read_standing(&self) -> Result<UserStanding, AppError> {
         let ports = &self.app.ports;
         let policy = self.policy()?.id;
         let user = self.known_user()?;
         let was_ordinary =
-            matches!(self.progress.subject, Subject::User { basis: Some(basis), .. } if basis.is_ordinary);
+            matches!(self.progress.subject, RunSubject::User { basis: Some(basis), .. } if basis.is_ordinary);
         let record = self.account().await?;
         if let Some(matches) = users::matches_with(ports, self.config(), user, Some(&record)).await? {
             let assessment = standing::assess(self.config(), &matches).await?;
@@ -50,14 +50,14 @@ impl Context<'_> {
             .record(Actor::Anonymous, AuditEvent::NotServed(Site::SelfService), Some(self.subject()), &note)
             .await?;
         if self.progress.link.is_some() {
-            return Err(Failure::new(ErrorCode::Forbidden).saying(Key("link-void")));
+            return Err(AppError::new(ErrorCode::Forbidden).saying(MessageKey("link-void")));
         }
-        Err(Failure::new(ErrorCode::SessionExpired).saying(Key("task-standing-changed")))
+        Err(AppError::new(ErrorCode::SessionExpired).saying(MessageKey("task-standing-changed")))
     }
 
     /// The account before the present step has acted.
-    pub(crate) async fn account(&self) -> Result<UserRecord, Failure> {
-        if self.activity().is_some_and(basis::sets_password) {
+    pub(crate) async fn account(&self) -> Result<UserRecord, AppError> {
+        if self.activity().is_some_and(proof_basis::sets_password) {
             return Ok(self.password_owner().await?.record.clone());
         }
         let user = self.known_user()?;

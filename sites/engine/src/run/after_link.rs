@@ -6,7 +6,7 @@ use passquorum_domain::policy::workflow::{Activity, PasscodeAuthentication, Rese
 use passquorum_domain::types::time::Timestamp;
 
 /// The first step stands for the link, so the run begins at the second.
-pub(crate) const START: usize = 1;
+pub(crate) const START_INDEX: usize = 1;
 
 pub(super) fn steps(config: &RealmConfig, policy: &ManagementPolicy, now: Timestamp) -> Vec<Activity> {
     let reset = ResetPassword { unlock: true, must_change: false, offline: false, around: None };

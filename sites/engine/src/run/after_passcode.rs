@@ -7,7 +7,7 @@ use super::plan;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{
-    Activity, EditProfile, RegisterMethods, Registrable, RegistrationGoal, Workflow, WorkflowKind,
+    Activity, EditProfile, RegisterMethods, RegistrableMethod, RegistrationGoal, Workflow, WorkflowKind,
 };
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::Timestamp;
@@ -49,7 +49,7 @@ fn missing_factor(policy: &ManagementPolicy, workflow: &Workflow) -> Option<Acti
     (!offered.is_empty()).then_some(Activity::RegisterMethods(RegisterMethods { offered, least: 0, goal }))
 }
 
-fn registrable_factors(workflow: &Workflow) -> Vec<Registrable> {
+fn registrable_factors(workflow: &Workflow) -> Vec<RegistrableMethod> {
     let offers = workflow.activities.iter().filter_map(|step| match step {
         Activity::RegisterMethods(settings) => Some(&settings.offered),
         _ => None,

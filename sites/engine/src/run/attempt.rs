@@ -1,41 +1,47 @@
 //! Counts the attempts of a run's user.
 
-use super::Context;
-use crate::attempt::{Attempt, AttemptNames, Claimant, Counted, limits};
-use crate::failure::Failure;
-use passquorum_domain::authentication::method_attempt::{AttemptPlace, GuessableMethod};
+use super::RunContext;
+use crate::attempt::{AttemptIds, Claimant, CountedAttempt, UncountedAttempt, limits};
+use crate::error::AppError;
+use passquorum_domain::authentication::method_attempt::{AttemptOrigin, GuessableMethod};
 use passquorum_domain::types::feature_level::FeatureLevel;
 
 /// Counts an attempt with the typed values, against the address and the user. A repetition of the same form, at any node, is the same
 /// attempt and reveals nothing new.
 pub async fn count_typed<'t>(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     method: Option<GuessableMethod>,
     typed: impl IntoIterator<Item = &'t str>,
-) -> Result<Counted, Failure> {
+) -> Result<CountedAttempt, AppError> {
     let app = context.app;
     let claimant = context.claimant();
     let ports = &app.ports;
     // In the previous release all forms of a step have the same id.
     let names = if ports.consensus.local().level() < FeatureLevel::SEVENTH {
-        AttemptNames::fresh(ports)
+        AttemptIds::fresh(ports)
     } else {
         context.progress.attempt(ports, typed)?
     };
     let source = limits::count_source(ports, context.origin).await?.in_dialogue(claimant.dialogue);
     context.policy()?;
-    let attempt =
-        Attempt { app, config: context.config(), claimant, method, operator: None, note: &context.note() };
+    let attempt = UncountedAttempt {
+        app,
+        config: context.config(),
+        claimant,
+        method,
+        operator: None,
+        note: &context.note(),
+    };
     attempt.count(names, Some(source)).await
 }
 
-impl Context<'_> {
+impl RunContext<'_> {
     pub(crate) fn claimant(&self) -> Claimant {
         Claimant {
             subject: self.subject(),
             counter: self.subject(),
             policy: Some(self.progress.policy),
-            place: AttemptPlace::SelfService,
+            place: AttemptOrigin::SelfService,
             dialogue: self.progress.run,
             browser: self.browser,
         }

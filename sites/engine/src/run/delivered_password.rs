@@ -1,10 +1,10 @@
 //! What a run keeps of a password for connected systems, so that its last page can try them again.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::types::ids::{KeyedHash, TicketId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
@@ -18,15 +18,15 @@ pub struct DeliveredPassword {
 }
 
 impl DeliveredPassword {
-    pub(super) fn new(ports: &Ports, main: TicketId, password: &Password) -> Result<Self, Failure> {
+    pub(super) fn new(ports: &Ports, main: TicketId, password: &Password) -> Result<Self, AppError> {
         let data = Zeroizing::new(
             [b"passquorum delivers ", main.0.as_bytes().as_slice(), password.expose().as_bytes()].concat(),
         );
-        let KeyedHash([high, low, ..]) = ports.vault.keyed_hash(Purpose::Session, &data)?;
+        let KeyedHash([high, low, ..]) = ports.vault.keyed_hash(KeyPurpose::Session, &data)?;
         Ok(Self { main, check: u16::from_be_bytes([high, low]) })
     }
 
-    pub(crate) fn may_be(self, ports: &Ports, password: &Password) -> Result<bool, Failure> {
+    pub(crate) fn may_be(self, ports: &Ports, password: &Password) -> Result<bool, AppError> {
         Ok(Self::new(ports, self.main, password)? == self)
     }
 }

@@ -2,16 +2,16 @@
 //!
 //! Invariants: it starts only after the user's own directory has taken the password; nothing here changes the result of that.
 
-use super::ticket::{TicketEnd, Ticketed, TicketedChange, Undone, carry_out};
-use super::{Context, DeliveredPassword, Use};
+use super::ticket::{HasErrorCode, TicketFuture, TicketedChange, TicketedOutcome, carry_out};
+use super::{DeliveredPassword, RunContext, TicketPurpose};
 use crate::connected_systems::results::{SystemResult, SystemTries};
 use crate::connected_systems::{self, SystemAccount, SystemError};
-use crate::failure::Failure;
-use crate::locale::{Key, Texts};
-use crate::notify::{self, Notice};
+use crate::error::AppError;
+use crate::locale::{MessageKey, Texts};
+use crate::notify::{self, TaskNotification};
 use crate::ports::Ports;
-use crate::users::standing::Standing;
-use crate::visitor::Form;
+use crate::users::standing::UserStanding;
+use crate::visitor::FormData;
 use futures::future::join_all;
 use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::connected_systems::ConnectedSystem;
@@ -24,7 +24,7 @@ use passquorum_domain::types::ids::{KeyedHash, TicketId};
 use passquorum_domain::types::time::Span;
 
 /// One try to set a password in these accounts.
-pub(crate) struct Delivery {
+pub(crate) struct PasswordDelivery {
     pub(crate) ports: Ports,
     pub(crate) user: UserRef,
     /// The user's own email address.
@@ -37,32 +37,32 @@ pub(crate) struct Delivery {
     pub(crate) main: TicketId,
     pub(crate) actor: Actor,
     pub(crate) subject: KeyedHash,
-    pub(crate) standing: Standing,
+    pub(crate) standing: UserStanding,
     pub(crate) note: String,
     /// The mails about systems that fail.
-    pub(crate) notice: Option<(Notice, Texts)>,
+    pub(crate) notice: Option<(TaskNotification, Texts)>,
 }
 
-impl Undone for SystemError {
+impl HasErrorCode for SystemError {
     fn code(&self) -> ErrorCode {
         self.code
     }
 }
 
-impl Delivery {
+impl PasswordDelivery {
     /// Follows the change in the user's own directory if that succeeds, even if the browser goes away.
-    pub(crate) fn after<T: Send + 'static>(self, main: Ticketed<T>) -> Ticketed<T> {
+    pub(crate) fn after<T: Send + 'static>(self, main: TicketFuture<T>) -> TicketFuture<T> {
         if self.accounts.is_empty() {
             return main;
         }
         let both = async move {
             let end = main.await?;
-            if matches!(end, TicketEnd::Done(_)) {
+            if matches!(end, TicketedOutcome::Done(_)) {
                 self.deliver().await;
             }
             Ok(end)
         };
-        Box::pin(async move { tokio::spawn(both).await.unwrap_or(Ok(TicketEnd::Unknown)) })
+        Box::pin(async move { tokio::spawn(both).await.unwrap_or(Ok(TicketedOutcome::Unknown)) })
     }
 
     pub(crate) async fn deliver(self) {
@@ -70,10 +70,10 @@ impl Delivery {
         let mut failed = Vec::new();
         for (account, end) in self.accounts.iter().zip(join_all(tries).await) {
             let code = match end {
-                Ok(TicketEnd::Done(())) => continue,
-                Ok(TicketEnd::Refused(error)) => error.code,
-                Ok(TicketEnd::Unknown) => ErrorCode::UnknownOutcome,
-                Ok(TicketEnd::NotOpened(failure)) | Err(failure) => failure.code,
+                Ok(TicketedOutcome::Done(())) => continue,
+                Ok(TicketedOutcome::Refused(error)) => error.code,
+                Ok(TicketedOutcome::Unknown) => ErrorCode::UnknownOutcome,
+                Ok(TicketedOutcome::NotOpened(failure)) | Err(failure) => failure.code,
             };
             // Another copy of the same form has this try.
             if code != ErrorCode::TicketUsed && SystemResult::of(code).is_failure() {
@@ -81,12 +81,12 @@ impl Delivery {
             }
         }
         if let Some((notice, texts)) = self.notice.filter(|_| !failed.is_empty()) {
-            let task = texts.say(&Key("systems-task").with("systems", failed.join(", ")));
+            let task = texts.say(&MessageKey("systems-task").with("systems", failed.join(", ")));
             tokio::spawn(async move { notice.systems_failed(&self.ports, task).await });
         }
     }
 
-    async fn to_one(&self, account: &SystemAccount) -> Result<TicketEnd<(), SystemError>, Failure> {
+    async fn to_one(&self, account: &SystemAccount) -> Result<TicketedOutcome<(), SystemError>, AppError> {
         let ports = self.ports.clone();
         let tries = SystemTries::of(&ports, &*ports.current().await?, self.main, &account.system)?;
         let change = TicketedChange {
@@ -96,7 +96,7 @@ impl Delivery {
             ticket: tries
                 .next
                 .filter(|_| tries.may_be_repeated())
-                .ok_or(Failure::new(ErrorCode::TicketUsed))?,
+                .ok_or(AppError::new(ErrorCode::TicketUsed))?,
             kind: TicketKind::ConnectedPassword,
             note: format!("{}: {}: {}", self.note, account.system.label, account.described()),
             notice: None,
@@ -124,7 +124,7 @@ impl Delivery {
     }
 }
 
-impl Context<'_> {
+impl RunContext<'_> {
     /// The connected systems of the run's user.
     pub(crate) fn systems(&self) -> Vec<&ConnectedSystem> {
         let known = self.policy().ok().zip(self.user());
@@ -147,7 +147,7 @@ impl Context<'_> {
     }
 
     /// The accounts that get the password of the present step. A request looks them up once.
-    pub(crate) async fn connected_accounts(&self) -> Result<&[SystemAccount], Failure> {
+    pub(crate) async fn connected_accounts(&self) -> Result<&[SystemAccount], AppError> {
         if !self.delivers() {
             return Ok(&[]);
         }
@@ -159,7 +159,7 @@ impl Context<'_> {
     pub(crate) async fn find_accounts(
         &self,
         systems: Vec<&ConnectedSystem>,
-    ) -> Result<Vec<SystemAccount>, Failure> {
+    ) -> Result<Vec<SystemAccount>, AppError> {
         let ports = &self.app.ports;
         let user = self.known_user()?;
         let max_age = Span::days(self.policy()?.first_password.max_account_days.into());
@@ -178,15 +178,15 @@ impl Context<'_> {
     }
 
     /// The ticket of the password that the run has set, or that its present step sets.
-    pub(crate) fn password_ticket(&self) -> Result<TicketId, Failure> {
+    pub(crate) fn password_ticket(&self) -> Result<TicketId, AppError> {
         match self.progress.delivered.filter(|_| self.progress.ending.is_some()) {
             Some(delivered) => Ok(delivered.main),
-            None => self.progress.ticket(&self.app.ports, Use::Change),
+            None => self.progress.ticket(&self.app.ports, TicketPurpose::Change),
         }
     }
 
     /// What the run keeps if this form sets the password of the present step.
-    pub(crate) fn delivered_by(&self, form: &Form) -> Result<Option<DeliveredPassword>, Failure> {
+    pub(crate) fn delivered_by(&self, form: &FormData) -> Result<Option<DeliveredPassword>, AppError> {
         let new = form.password("new").ok().filter(|_| self.delivers());
         let own = new.map(|new| DeliveredPassword::new(&self.app.ports, self.password_ticket()?, &new));
         Ok(own.transpose()?.or(self.progress.delivered))
@@ -196,8 +196,8 @@ impl Context<'_> {
         &self,
         password: &Password,
         accounts: &[SystemAccount],
-    ) -> Result<Delivery, Failure> {
-        Ok(Delivery {
+    ) -> Result<PasswordDelivery, AppError> {
+        Ok(PasswordDelivery {
             ports: self.app.ports.clone(),
             user: self.known_user()?.clone(),
             email: self.account().await?.mail,

@@ -1,39 +1,39 @@
 //! The progress of one run of a workflow. The browser carries it in a sealed cookie.
 
 use super::DeliveredPassword;
-use super::values::Values;
-use crate::attempt::AttemptNames;
-use crate::failure::Failure;
-use crate::failure::problems::Wrong;
-use crate::locale::Key;
+use super::values::RunValues;
+use crate::attempt::AttemptIds;
+use crate::error::AppError;
+use crate::error::field_errors::RejectedForm;
+use crate::locale::MessageKey;
 use crate::offline::OfflineChallenge;
 use crate::ports::Ports;
-use crate::visitor::session::{BrowserId, KeptRun, MAX_CLEAR, SealedCookie, length_hiding};
-use crate::visitor::{Form, csrf};
+use crate::visitor::session::{BrowserId, MAX_PLAINTEXT_LEN, SealedCookie, SealedRun, length_hiding};
+use crate::visitor::{FormData, csrf};
 use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark};
 use passquorum_domain::authentication::session::SessionId;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{UserRecord, UserRef};
-use passquorum_domain::mail::MailAddress;
-use passquorum_domain::policy::workflow::{Factor, Registrable, Strength, WorkflowKind};
+use passquorum_domain::email::EmailAddress;
+use passquorum_domain::policy::workflow::{Factor, MethodStrength, RegistrableMethod, WorkflowKind};
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{
     ExchangeId, KeyedHash, PolicyId, RequestId, Revision, TicketId, WorkflowId,
 };
 use passquorum_domain::types::language::Language;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 use zeroize::Zeroizing;
 
 /// The text for a run that expired because its user did not continue in time.
-const LEFT_IDLE: Key = Key("task-left-alone");
+const IDLE_TIMEOUT_MESSAGE: MessageKey = MessageKey("task-left-alone");
 
 /// The user of a run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Subject {
+pub enum RunSubject {
     User {
         user: UserRef,
         /// The key of the user's counters and tickets.
@@ -43,30 +43,31 @@ pub enum Subject {
         basis: Option<ProofBasis>,
     },
     /// A name without a user whom a policy serves. Its run looks like any other, but never passes a proof.
-    Nobody {
+    #[serde(rename = "Nobody")]
+    Decoy {
         /// The key of the name's counter.
         hash: KeyedHash,
     },
 }
 
-impl Subject {
+impl RunSubject {
     pub fn hash(&self) -> KeyedHash {
         match self {
-            Self::User { hash, .. } | Self::Nobody { hash } => *hash,
+            Self::User { hash, .. } | Self::Decoy { hash } => *hash,
         }
     }
 }
 
 /// Where the configuration has the activities with which the run started.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Plan {
+pub struct WorkflowRevision {
     pub revision: Revision,
     pub workflow: WorkflowId,
 }
 
 /// The progress of one run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Progress {
+pub struct RunProgress {
     /// Random for each run. Its tickets derive from it.
     pub run: Uuid,
     pub expires: Timestamp,
@@ -76,8 +77,8 @@ pub struct Progress {
     pub name: String,
     /// Its activities when the run started.
     #[serde(flatten)]
-    pub plan: Option<Plan>,
-    pub subject: Subject,
+    pub plan: Option<WorkflowRevision>,
+    pub subject: RunSubject,
     /// The typed name, shortened. Pages show it.
     pub typed: String,
     /// The index of the present activity.
@@ -85,7 +86,7 @@ pub struct Progress {
     /// The number of tickets that were used.
     pub tickets: u32,
     /// Set when the run is over.
-    pub ending: Option<Ending>,
+    pub ending: Option<RunOutcome>,
     /// The user's preferred language. Mails are written in it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub language: Option<Language>,
@@ -99,14 +100,14 @@ pub struct Progress {
     #[serde(default, rename = "key", skip_serializing_if = "std::ops::Not::not")]
     pub by_passkey: bool,
     /// The place in the present activity, if that has more than one page.
-    #[serde(default, skip_serializing_if = "Within::is_start")]
-    pub within: Within,
+    #[serde(default, skip_serializing_if = "ActivityState::is_start")]
+    pub within: ActivityState,
     /// The indexes of skipped activities.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub left_out: Vec<usize>,
     /// The values that custom activities store for later ones.
-    #[serde(default, skip_serializing_if = "Values::is_empty")]
-    pub values: Values,
+    #[serde(default, skip_serializing_if = "RunValues::is_empty")]
+    pub values: RunValues,
     /// What the user's computer shows, if the run began as an offline reset.
     #[serde(default, rename = "pc", skip_serializing_if = "Option::is_none")]
     pub offline: Option<OfflineChallenge>,
@@ -120,7 +121,7 @@ pub struct Progress {
 
 /// The place of a run in an activity with more than one page.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct Within {
+pub struct ActivityState {
     /// The index of the chosen method.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub method: Option<u8>,
@@ -129,7 +130,7 @@ pub struct Within {
     pub code_sent: bool,
     /// The address to which the code went, if the code is to confirm it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub address: Option<MailAddress>,
+    pub address: Option<EmailAddress>,
     /// The offered methods that the user has passed, one bit for each place.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub passed: u16,
@@ -138,27 +139,27 @@ pub struct Within {
     pub pending: Option<ExchangeId>,
     /// Where the user went from the overview of their methods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub detour: Option<Detour>,
+    pub detour: Option<NestedDialogue>,
     /// The number of submitted forms with errors. It makes the id of each form unique, so that none is processed twice.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub tries: u32,
     /// The errors in the last form.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub wrong: Option<Wrong>,
+    pub wrong: Option<RejectedForm>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Detour {
+pub enum NestedDialogue {
     /// The user shows a credential before they change any.
     Confirm(Factor),
-    Register(Registrable),
+    Register(RegistrableMethod),
 }
 
 fn is_zero<N: Default + PartialEq>(number: &N) -> bool {
     *number == N::default()
 }
 
-impl Within {
+impl ActivityState {
     /// The activity's first page again, under a new marker.
     pub(crate) fn afresh(&self) -> Self {
         Self { tries: self.tries.saturating_add(1), ..Self::default() }
@@ -171,20 +172,20 @@ impl Within {
 
 /// The purpose of a step's ticket.
 #[derive(Debug, Clone, Copy)]
-pub enum Use {
+pub enum TicketPurpose {
     /// The step's own change.
     Change,
     /// A command that runs before that change.
-    AskFirst,
+    PreExecute,
 }
 
-impl Progress {
+impl RunProgress {
     /// A run that begins now. The caller names its task.
     pub(crate) fn new(
         ports: &Ports,
         config: &RealmConfig,
         policy: PolicyId,
-        subject: Subject,
+        subject: RunSubject,
         typed: &str,
     ) -> Self {
         Self {
@@ -203,9 +204,9 @@ impl Progress {
             update: false,
             by_factor: false,
             by_passkey: false,
-            within: Within::default(),
+            within: ActivityState::default(),
             left_out: Vec::new(),
-            values: Values::default(),
+            values: RunValues::default(),
             offline: None,
             link: None,
             delivered: None,
@@ -213,80 +214,85 @@ impl Progress {
     }
 
     /// Opens the progress from a browser. Fails if it belongs to another browser, is damaged or has expired.
-    pub fn read(ports: &Ports, browser: BrowserId, run: &KeptRun) -> Result<Self, Failure> {
-        let over = || Failure::new(ErrorCode::SessionExpired);
+    pub fn read(ports: &Ports, browser: BrowserId, run: &SealedRun) -> Result<Self, AppError> {
+        let over = || AppError::new(ErrorCode::SessionExpired);
         let (until, progress): (_, Self) =
             SealedCookie::Progress.open_late(ports, browser, &run.0).ok_or_else(over)?;
         let now = ports.now();
         if now < until {
             Ok(progress)
         } else if now < progress.expires {
-            Err(over().saying(LEFT_IDLE))
+            Err(over().saying(IDLE_TIMEOUT_MESSAGE))
         } else {
             Err(over())
         }
     }
 
     /// Seals the progress for this browser. `until` is the latest time for the next step.
-    pub fn keep(&self, ports: &Ports, browser: BrowserId, until: Timestamp) -> Result<KeptRun, Failure> {
-        SealedCookie::Progress.seal_hiding(ports, browser, until, self, &self.subject).map(KeptRun)
+    pub fn keep(&self, ports: &Ports, browser: BrowserId, until: Timestamp) -> Result<SealedRun, AppError> {
+        SealedCookie::Progress.seal_hiding(ports, browser, until, self, &self.subject).map(SealedRun)
     }
 
     /// The strength of the best method that the user has shown.
-    pub(crate) fn strength(&self) -> Strength {
+    pub(crate) fn strength(&self) -> MethodStrength {
         match (self.by_passkey, self.by_factor) {
-            (true, _) => Strength::PhishingResistant,
-            (false, true) => Strength::Strong,
-            (false, false) => Strength::Basic,
+            (true, _) => MethodStrength::PhishingResistant,
+            (false, true) => MethodStrength::Strong,
+            (false, false) => MethodStrength::Basic,
         }
     }
 
     /// The progress after the user has shown a method of this strength.
-    pub(crate) fn having_shown(&self, strength: Strength) -> Self {
+    pub(crate) fn having_shown(&self, strength: MethodStrength) -> Self {
         let best = self.strength().max(strength);
         Self {
-            by_factor: best >= Strength::Strong,
-            by_passkey: best == Strength::PhishingResistant,
+            by_factor: best >= MethodStrength::Strong,
+            by_passkey: best == MethodStrength::PhishingResistant,
             ..self.clone()
         }
     }
 
     /// The id under which the realm remembers that the run is finished. Under [`Self::session`], nodes of the previous release would
     /// refuse its last page too.
-    pub(super) fn finish_id(&self, ports: &Ports) -> Result<SessionId, Failure> {
+    pub(super) fn finish_id(&self, ports: &Ports) -> Result<SessionId, AppError> {
         Ok(SessionId(KeyedHash(self.draw(ports, "finish", 0)?)))
     }
 
     /// The id of the request by which this form ends the run in this way. The cluster remembers it until the run expires.
-    pub(super) fn finishing(&self, ports: &Ports, form: &Form, ending: Ending) -> Result<RequestId, Failure> {
-        let fields: Vec<_> = form.iter().filter(|(name, _)| *name != csrf::FIELD).collect();
+    pub(super) fn finishing(
+        &self,
+        ports: &Ports,
+        form: &FormData,
+        ending: RunOutcome,
+    ) -> Result<RequestId, AppError> {
+        let fields: Vec<_> = form.iter().filter(|(name, _)| *name != csrf::TOKEN_FIELD).collect();
         let named = ("passquorum run finishes", self.run, self.tickets, ending, fields);
-        let data = Zeroizing::new(serde_json::to_vec(&named).map_err(Failure::internal)?);
-        let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Session, &data)?;
+        let data = Zeroizing::new(serde_json::to_vec(&named).map_err(AppError::internal)?);
+        let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Session, &data)?;
         Ok(RequestId::internal(self.expires, as_uuid(hash)?))
     }
 
     /// The id under which the realm remembers that the run has ended.
-    pub fn session(&self, ports: &Ports) -> Result<SessionId, Failure> {
+    pub fn session(&self, ports: &Ports) -> Result<SessionId, AppError> {
         Ok(SessionId(KeyedHash(self.draw(ports, "end", 0)?)))
     }
 
     /// The name under which the realm keeps the run's response for a computer.
-    pub fn response_name(&self, ports: &Ports) -> Result<KeyedHash, Failure> {
+    pub fn response_name(&self, ports: &Ports) -> Result<KeyedHash, AppError> {
         self.draw(ports, "response", 0).map(KeyedHash)
     }
 
     /// The id of the request that uses up a code at this state of the run. A repeated form has the same id and gets the same answer;
     /// no other run has it. It starts with the end of the run, so the cluster remembers it that long.
-    pub fn spending(&self, ports: &Ports, code: KeyedHash) -> Result<RequestId, Failure> {
+    pub fn spending(&self, ports: &Ports, code: KeyedHash) -> Result<RequestId, AppError> {
         let state = format!("passquorum run {} spends {} {} ", self.run, self.position, self.tickets);
         let data = [state.as_bytes(), &code.0].concat();
-        let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Session, &data)?;
+        let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Session, &data)?;
         Ok(RequestId::internal(self.expires, as_uuid(hash)?))
     }
 
     /// The run's link, and the id of the request that uses it up.
-    pub(crate) fn link_use(&self, ports: &Ports) -> Result<Option<(KeyedHash, RequestId)>, Failure> {
+    pub(crate) fn link_use(&self, ports: &Ports) -> Result<Option<(KeyedHash, RequestId)>, AppError> {
         let request = RequestId::internal(self.expires, as_uuid(self.draw(ports, "link", 0)?)?);
         Ok(self.link.map(|link| (link, request)))
     }
@@ -297,7 +303,7 @@ impl Progress {
         &self,
         ports: &Ports,
         typed: impl IntoIterator<Item = &'t str>,
-    ) -> Result<AttemptNames, Failure> {
+    ) -> Result<AttemptIds, AppError> {
         let position = self.position;
         let tickets = self.tickets;
         let tries = self.within.tries;
@@ -305,8 +311,8 @@ impl Progress {
         // Typed values contain no control characters, so one value cannot look like two.
         let typed = Zeroizing::new(typed.into_iter().collect::<Vec<_>>().join("\n"));
         let data = Zeroizing::new([state.as_bytes(), typed.as_bytes()].concat());
-        let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Session, &data)?;
-        AttemptNames::until(self.expires, hash)
+        let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Session, &data)?;
+        AttemptIds::until(self.expires, hash)
     }
 
     /// The same step after a form with errors.
@@ -316,10 +322,10 @@ impl Progress {
     }
 
     /// Adds the errors of the last form. Returns none if the cookie has no room for them. One that `may_grow` has more.
-    pub fn with_wrong(&self, wrong: Wrong, may_grow: bool) -> Option<Self> {
+    pub fn with_wrong(&self, wrong: RejectedForm, may_grow: bool) -> Option<Self> {
         let mut told = self.clone();
         told.within.wrong = Some(wrong);
-        let room = if may_grow { MAX_CLEAR } else { SealedCookie::Progress.padded() };
+        let room = if may_grow { MAX_PLAINTEXT_LEN } else { SealedCookie::Progress.padded() };
         (length_hiding(&(told.expires, &told), &told.subject).ok()? <= room).then_some(told)
     }
 
@@ -330,18 +336,18 @@ impl Progress {
     }
 
     /// The ticket for this state of the run and this purpose. The same state always gives the same ticket, which the log opens only once.
-    pub fn ticket(&self, ports: &Ports, for_use: Use) -> Result<TicketId, Failure> {
+    pub fn ticket(&self, ports: &Ports, for_use: TicketPurpose) -> Result<TicketId, AppError> {
         let purpose = match for_use {
-            Use::Change => "ticket",
-            Use::AskFirst => "ticket to ask first",
+            TicketPurpose::Change => "ticket",
+            TicketPurpose::PreExecute => "ticket to ask first",
         };
         Ok(TicketId(as_uuid(self.draw(ports, purpose, self.tickets)?)?))
     }
 
     /// Bytes that depend only on the run, the purpose and the number. Without the realm key they are unpredictable.
-    pub fn draw(&self, ports: &Ports, purpose: &str, number: u32) -> Result<[u8; 32], Failure> {
+    pub fn draw(&self, ports: &Ports, purpose: &str, number: u32) -> Result<[u8; 32], AppError> {
         let data = format!("passquorum run {} {purpose} {number}", self.run);
-        Ok(ports.vault.keyed_hash(Purpose::Session, data.as_bytes())?.0)
+        Ok(ports.vault.keyed_hash(KeyPurpose::Session, data.as_bytes())?.0)
     }
 
     /// The id of the present step in its form. So a form of another step or run is recognised.
@@ -363,9 +369,9 @@ impl Progress {
     }
 }
 
-fn as_uuid(hash: [u8; 32]) -> Result<Uuid, Failure> {
+fn as_uuid(hash: [u8; 32]) -> Result<Uuid, AppError> {
     let (first, _) = hash.split_at(16);
-    let first = first.try_into().map_err(Failure::internal)?;
+    let first = first.try_into().map_err(AppError::internal)?;
     Ok(uuid::Builder::from_random_bytes(first).into_uuid())
 }
 
@@ -396,7 +402,7 @@ impl ProofBasis {
 
 /// How a run ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Ending {
+pub enum RunOutcome {
     Done,
     /// The directory got the change but did not answer.
     Unknown,

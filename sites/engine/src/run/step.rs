@@ -1,32 +1,32 @@
 //! The result of a submitted step.
 
-use super::progress::Ending;
-use super::{Values, Within};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use passquorum_domain::policy::workflow::Strength;
+use super::progress::RunOutcome;
+use super::{ActivityState, RunValues};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use passquorum_domain::policy::workflow::MethodStrength;
 
 /// The result of submitting a step.
 pub struct StepResult {
-    pub next: Next,
+    pub next: NextStep,
     /// Whether the run's ticket may have been used, so that the run needs a new one.
     pub ticket_used: bool,
     /// The strength of the method that the user has shown in this step.
-    pub strength: Strength,
+    pub strength: MethodStrength,
 }
 
 /// Where a run goes after a step.
-pub enum Next {
+pub enum NextStep {
     /// To the next activity.
     Advance(StepCompletion),
     /// To another page of the same activity.
-    Stay(Within),
+    Stay(ActivityState),
     /// To the same page, with the errors in the input.
-    Retry(Problems),
+    Retry(FieldErrors),
     /// To an error page.
-    Fail(Failure),
+    Fail(AppError),
     /// To its last page, early.
-    End(Ending),
+    End(RunOutcome),
 }
 
 /// How an activity was completed.
@@ -37,49 +37,49 @@ pub enum StepCompletion {
     /// There was nothing to change.
     Unchanged,
     /// A script or command let the user continue. The run stores these values from now on.
-    Scripted(Values),
+    Scripted(RunValues),
 }
 
 impl StepResult {
-    fn new(next: Next) -> Self {
-        Self { next, ticket_used: false, strength: Strength::Basic }
+    fn new(next: NextStep) -> Self {
+        Self { next, ticket_used: false, strength: MethodStrength::Basic }
     }
 
     pub fn passed() -> Self {
-        Self::new(Next::Advance(StepCompletion::Passed))
+        Self::new(NextStep::Advance(StepCompletion::Passed))
     }
 
-    pub fn stay(state: Within) -> Self {
-        Self::new(Next::Stay(state))
+    pub fn stay(state: ActivityState) -> Self {
+        Self::new(NextStep::Stay(state))
     }
 
-    pub fn retry(problems: Problems) -> Self {
-        Self::new(Next::Retry(problems))
+    pub fn retry(problems: FieldErrors) -> Self {
+        Self::new(NextStep::Retry(problems))
     }
 
     /// Ends the run, because the change may or may not have been made.
     pub fn unknown() -> Self {
-        Self::new(Next::End(Ending::Unknown))
+        Self::new(NextStep::End(RunOutcome::Unknown))
     }
 
     /// The result of a step that may have used the run's ticket.
-    pub fn after_ticket(next: Next) -> Self {
+    pub fn after_ticket(next: NextStep) -> Self {
         Self { ticket_used: true, ..Self::new(next) }
     }
 
     pub fn changed() -> Self {
-        Self::after_ticket(Next::Advance(StepCompletion::Changed))
+        Self::after_ticket(NextStep::Advance(StepCompletion::Changed))
     }
 
-    pub fn scripted(values: Values) -> Self {
-        Self::after_ticket(Next::Advance(StepCompletion::Scripted(values)))
+    pub fn scripted(values: RunValues) -> Self {
+        Self::after_ticket(NextStep::Advance(StepCompletion::Scripted(values)))
     }
 
-    pub fn failed(failure: Failure) -> Self {
-        Self::after_ticket(Next::Fail(failure))
+    pub fn failed(failure: AppError) -> Self {
+        Self::after_ticket(NextStep::Fail(failure))
     }
 
     pub fn is_passed(&self) -> bool {
-        matches!(self.next, Next::Advance(StepCompletion::Passed))
+        matches!(self.next, NextStep::Advance(StepCompletion::Passed))
     }
 }

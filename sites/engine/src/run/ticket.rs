@@ -1,17 +1,17 @@
 //! Makes one change in the directory, or runs one command, under a ticket: commit the intent, do the work, commit the outcome.
 
-use super::progress::Use;
-use super::{Context, StepResult};
-use crate::failure::Failure;
+use super::progress::TicketPurpose;
+use super::{RunContext, StepResult};
+use crate::error::AppError;
 use crate::locale::text;
 use crate::methods::revocation;
-use crate::notify::Notice;
+use crate::notify::TaskNotification;
 use crate::ports::Ports;
-use crate::users::standing::Standing;
+use crate::users::standing::UserStanding;
 use futures::future::{BoxFuture, OptionFuture, join};
 use passquorum_domain::authentication::session::SessionId;
-use passquorum_domain::mail::MailAddress;
-use passquorum_domain::ports::{DirectoryError, ExtensionError, Retry, fresh_uuid};
+use passquorum_domain::email::EmailAddress;
+use passquorum_domain::ports::{DirectoryError, ExtensionError, RetrySafety, fresh_uuid};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
@@ -21,67 +21,67 @@ use passquorum_domain::types::time::Span;
 use std::fmt::Display;
 
 /// Longer than any directory call may take, so that the leader's sweep does not close a ticket while its work still runs.
-const TICKET_LIFE: Span = Span::minutes(2);
+const TICKET_TTL: Span = Span::minutes(2);
 /// The same for a connected system. If a node stops, its open ticket delays the user's next task this long.
-const SYSTEM_TICKET_LIFE: Span = Span::seconds(30);
+const SYSTEM_TICKET_TTL: Span = Span::seconds(30);
 
 /// The error of work under a ticket.
-pub trait Undone: Display + Send + 'static {
+pub trait HasErrorCode: Display + Send + 'static {
     /// The error code. [`ErrorCode::UnknownOutcome`] means that the work may have been done.
     fn code(&self) -> ErrorCode;
 }
 
-impl Undone for DirectoryError {
+impl HasErrorCode for DirectoryError {
     fn code(&self) -> ErrorCode {
         match self.retry {
-            Retry::Unknown => ErrorCode::UnknownOutcome,
-            Retry::Safe | Retry::Pointless => self.reason.code(),
+            RetrySafety::Unknown => ErrorCode::UnknownOutcome,
+            RetrySafety::Safe | RetrySafety::Pointless => self.reason.code(),
         }
     }
 }
 
-impl Undone for ExtensionError {
+impl HasErrorCode for ExtensionError {
     fn code(&self) -> ErrorCode {
         self.code()
     }
 }
 
-impl Undone for Failure {
+impl HasErrorCode for AppError {
     fn code(&self) -> ErrorCode {
         self.code
     }
 }
 
 /// How the work under a ticket ended.
-pub enum TicketEnd<T = (), E = DirectoryError> {
+pub enum TicketedOutcome<T = (), E = DirectoryError> {
     Done(T),
     /// It was refused or not sent.
     Refused(E),
     /// It was sent, but no answer came.
     Unknown,
     /// It is unknown whether the ticket was opened. The work was not started.
-    NotOpened(Failure),
+    NotOpened(AppError),
 }
 
-impl<T> TicketEnd<T> {
+impl<T> TicketedOutcome<T> {
     /// The end without its value, and the value if the work was done.
-    pub fn apart(self) -> (TicketEnd, Option<T>) {
+    pub fn apart(self) -> (TicketedOutcome, Option<T>) {
         match self {
-            Self::Done(value) => (TicketEnd::Done(()), Some(value)),
-            Self::Refused(error) => (TicketEnd::Refused(error), None),
-            Self::Unknown => (TicketEnd::Unknown, None),
-            Self::NotOpened(failure) => (TicketEnd::NotOpened(failure), None),
+            Self::Done(value) => (TicketedOutcome::Done(()), Some(value)),
+            Self::Refused(error) => (TicketedOutcome::Refused(error), None),
+            Self::Unknown => (TicketedOutcome::Unknown, None),
+            Self::NotOpened(failure) => (TicketedOutcome::NotOpened(failure), None),
         }
     }
 }
 
-impl TicketEnd {
+impl TicketedOutcome {
     /// Fails unless the work is known to be done.
-    pub fn done(self) -> Result<(), Failure> {
+    pub fn done(self) -> Result<(), AppError> {
         match self {
             Self::Done(()) => Ok(()),
             Self::Refused(error) => Err(error.into()),
-            Self::Unknown => Err(Failure::new(ErrorCode::UnknownOutcome)),
+            Self::Unknown => Err(AppError::new(ErrorCode::UnknownOutcome)),
             Self::NotOpened(failure) => Err(failure),
         }
     }
@@ -103,77 +103,83 @@ pub struct TicketedChange {
     /// The user whom it concerns.
     pub subject: KeyedHash,
     /// Their standing, as this request has read it.
-    pub standing: Standing,
+    pub standing: UserStanding,
     pub ticket: TicketId,
     pub kind: TicketKind,
     /// The note for the audit.
     pub note: String,
     /// The mails about the outcome.
-    pub notice: Option<Notice>,
+    pub notice: Option<TaskNotification>,
     /// The user's own run, which outlives a password that it sets.
     pub run: Option<SessionId>,
 }
 
 /// Work with its ticket. The ticket is opened when the future is first polled.
-pub type Ticketed<T = (), E = DirectoryError> = BoxFuture<'static, Result<TicketEnd<T, E>, Failure>>;
+pub type TicketFuture<T = (), E = DirectoryError> =
+    BoxFuture<'static, Result<TicketedOutcome<T, E>, AppError>>;
 
 /// Runs `work` under the run's ticket.
-pub async fn under_ticket<T: Send + 'static, E: Undone>(
-    context: &Context<'_>,
+pub async fn under_ticket<T: Send + 'static, E: HasErrorCode>(
+    context: &RunContext<'_>,
     kind: TicketKind,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
-) -> Result<Ticketed<T, E>, Failure> {
+) -> Result<TicketFuture<T, E>, AppError> {
     taking_away(context, None, kind, work).await
 }
 
 /// The same for work that removes a private mail address. That address is notified too.
-pub async fn taking_away<T: Send + 'static, E: Undone>(
-    context: &Context<'_>,
-    former: Option<MailAddress>,
+pub async fn taking_away<T: Send + 'static, E: HasErrorCode>(
+    context: &RunContext<'_>,
+    former: Option<EmailAddress>,
     kind: TicketKind,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
-) -> Result<Ticketed<T, E>, Failure> {
+) -> Result<TicketFuture<T, E>, AppError> {
     let notice = context.notice(kind).map(|notice| notice.also_to(former));
-    let change = TicketedChange { notice, ..ticketed_change(context, kind, Use::Change).await? };
+    let change = TicketedChange { notice, ..ticketed_change(context, kind, TicketPurpose::Change).await? };
     Ok(ticketed(context, change, work))
 }
 
 /// Removes a private mail address beside a step's own work. It has a new ticket each time, so the step can be sent again after a failure.
 pub async fn aside(
-    context: &Context<'_>,
-    former: MailAddress,
+    context: &RunContext<'_>,
+    former: EmailAddress,
     kind: TicketKind,
     work: impl Future<Output = Result<(), DirectoryError>> + Send + 'static,
-) -> Result<(), Failure> {
+) -> Result<(), AppError> {
     let ticket = TicketId(fresh_uuid(&*context.app.ports.entropy));
     let notice = context.notice(kind).map(|notice| notice.also_to(Some(former)));
-    let change = TicketedChange { ticket, notice, ..ticketed_change(context, kind, Use::Change).await? };
+    let change =
+        TicketedChange { ticket, notice, ..ticketed_change(context, kind, TicketPurpose::Change).await? };
     ticketed(context, change, work).await?.done()
 }
 
 /// Runs a command before the step's own work. It has a ticket of its own and sends no mail.
 pub async fn ask_first<T: Send + 'static>(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     work: impl Future<Output = Result<T, ExtensionError>> + Send + 'static,
-) -> Result<Ticketed<T, ExtensionError>, Failure> {
-    Ok(ticketed(context, ticketed_change(context, TicketKind::RunCommand, Use::AskFirst).await?, work))
+) -> Result<TicketFuture<T, ExtensionError>, AppError> {
+    Ok(ticketed(
+        context,
+        ticketed_change(context, TicketKind::RunCommand, TicketPurpose::PreExecute).await?,
+        work,
+    ))
 }
 
-fn ticketed<T: Send + 'static, E: Undone>(
-    context: &Context<'_>,
+fn ticketed<T: Send + 'static, E: HasErrorCode>(
+    context: &RunContext<'_>,
     change: TicketedChange,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
-) -> Ticketed<T, E> {
+) -> TicketFuture<T, E> {
     let ports = context.app.ports.clone();
     Box::pin(async move { carry_out(&ports, change, work).await })
 }
 
 /// A change for the run's user that sends no mail.
 async fn ticketed_change(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     kind: TicketKind,
-    for_use: Use,
-) -> Result<TicketedChange, Failure> {
+    for_use: TicketPurpose,
+) -> Result<TicketedChange, AppError> {
     let subject = context.subject();
     Ok(TicketedChange {
         actor: Actor::User(subject),
@@ -189,39 +195,39 @@ async fn ticketed_change(
 
 /// Opens a ticket, runs `work`, and closes the ticket. This continues even if the browser goes away: otherwise a ticket without work
 /// could stay open and block the next try.
-pub async fn carry_out<T: Send + 'static, E: Undone>(
+pub async fn carry_out<T: Send + 'static, E: HasErrorCode>(
     ports: &Ports,
     change: TicketedChange,
     work: impl Future<Output = Result<T, E>> + Send + 'static,
-) -> Result<TicketEnd<T, E>, Failure> {
+) -> Result<TicketedOutcome<T, E>, AppError> {
     let ports = ports.clone();
     tokio::spawn(open_and_do(ports, change, work)).await.unwrap_or_else(|error| {
         tracing::error!(%error, "the task that changes the directory panicked");
-        Ok(TicketEnd::Unknown)
+        Ok(TicketedOutcome::Unknown)
     })
 }
 
-async fn open_and_do<T, E: Undone>(
+async fn open_and_do<T, E: HasErrorCode>(
     ports: Ports,
     change: TicketedChange,
     work: impl Future<Output = Result<T, E>>,
-) -> Result<TicketEnd<T, E>, Failure> {
+) -> Result<TicketedOutcome<T, E>, AppError> {
     let TicketedChange { actor, subject, standing, ticket, kind, note, notice, run } = change;
     // A helpdesk workflow changes nothing under its own ticket, and may lift the lock of staff.
     let is_by_operator = matches!(actor, Actor::Helpdesk(_)) && kind != TicketKind::HelpdeskWorkflow;
     if standing.is_access_account() || (is_by_operator && standing.may_be_privileged()) {
-        return Err(Failure::new(ErrorCode::Forbidden));
+        return Err(AppError::new(ErrorCode::Forbidden));
     }
     let letter = match notice {
         Some(notice) => notice.look_up(&ports).await,
         None => None,
     };
-    let life = if kind == TicketKind::ConnectedPassword { SYSTEM_TICKET_LIFE } else { TICKET_LIFE };
+    let life = if kind == TicketKind::ConnectedPassword { SYSTEM_TICKET_TTL } else { TICKET_TTL };
     let open = Action::OpenTicket { ticket, subject, kind, node: ports.consensus.node(), life };
     let detail = Some(ports.seal_detail(&note)?);
     match ports.commit_with(actor.clone(), open, detail).await {
         Err(failure) if failure.code == ErrorCode::UnknownOutcome => {
-            return Ok(TicketEnd::NotOpened(failure.saying(text::TICKET_UNSURE)));
+            return Ok(TicketedOutcome::NotOpened(failure.saying(text::TICKET_UNSURE)));
         }
         other => other?,
     };
@@ -229,7 +235,7 @@ async fn open_and_do<T, E: Undone>(
     if let Err(error) = &result {
         tracing::warn!(%ticket, %error, "a directory change failed");
     }
-    let outcome = result.as_ref().map(drop).map_err(Undone::code);
+    let outcome = result.as_ref().map(drop).map_err(HasErrorCode::code);
     if let Some(letter) = letter {
         // The answer to the user does not wait for the mail. A node that stops waits only for open tickets, so the mail is started before
         // this one is closed.
@@ -241,9 +247,9 @@ async fn open_and_do<T, E: Undone>(
     let revoke = OptionFuture::from(may_have_set.then(|| revocation::revoke(&ports, &actor, subject, run)));
     join(revoke, close(&ports, actor.clone(), ticket, outcome)).await;
     Ok(match result {
-        Ok(answer) => TicketEnd::Done(answer),
-        Err(error) if error.code() == ErrorCode::UnknownOutcome => TicketEnd::Unknown,
-        Err(error) => TicketEnd::Refused(error),
+        Ok(answer) => TicketedOutcome::Done(answer),
+        Err(error) if error.code() == ErrorCode::UnknownOutcome => TicketedOutcome::Unknown,
+        Err(error) => TicketedOutcome::Refused(error),
     })
 }
 

@@ -4,14 +4,14 @@
 //! who they are. Other tasks do not ask for it: their proof may be too weak for a new password, and so also for new questions, which
 //! give access to one.
 
-use super::Context;
-use crate::profiles::profile_store::{self, Registered, Stored};
+use super::RunContext;
+use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, EditProfile};
 
 /// Whether the user must choose new questions now. Never after a change in this run, since the earlier steps must keep their
 /// positions. Also not for unknown names or unreadable profiles: the next steps report these.
-pub(crate) async fn is_due(context: &Context<'_>) -> bool {
+pub(crate) async fn is_due(context: &RunContext<'_>) -> bool {
     let proves = context.stage.present(context.progress).is_some_and(Activity::authenticates);
     let acted = context.stage.has_acted(context.progress);
     let activities = context.stage.activities();
@@ -25,15 +25,16 @@ pub(crate) async fn is_due(context: &Context<'_>) -> bool {
 
 /// Whether the user's profile meets the present policy. If the profile cannot be read the answer is no, so that the step itself reports the
 /// reason.
-pub(crate) async fn satisfies(context: &Context<'_>) -> bool {
+pub(crate) async fn satisfies(context: &RunContext<'_>) -> bool {
     let Ok(policy) = context.policy() else { return false };
-    let fits =
-        |Registered { profile, made_under }: Registered| policy.qa.is_satisfied_by(&profile, made_under);
+    let fits = |RegisteredProfile { profile, made_under }: RegisteredProfile| {
+        policy.qa.is_satisfied_by(&profile, made_under)
+    };
     registered(context).await.is_some_and(fits)
 }
 
 /// The user's valid profile, if it can be read.
-async fn registered(context: &Context<'_>) -> Option<Registered> {
+async fn registered(context: &RunContext<'_>) -> Option<RegisteredProfile> {
     let user = context.user()?;
     let held = match context.directory(user).await {
         Ok(directory) => directory.read_profile(user).await,
@@ -44,8 +45,8 @@ async fn registered(context: &Context<'_>) -> Option<Registered> {
     };
     match held {
         Ok(held) => match profile_store::open(&context.app.ports, user, &held) {
-            Stored::Profile(registered) => Some(registered),
-            Stored::Nothing | Stored::Rewritten(_) | Stored::Foreign => None,
+            StoredProfile::Profile(registered) => Some(registered),
+            StoredProfile::Empty | StoredProfile::Rewritten(_) | StoredProfile::Foreign => None,
         },
         Err(error) => {
             tracing::warn!(%error, "cannot check whether a user has to update their Q&A profile");

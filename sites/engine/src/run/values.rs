@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 /// Values by name. None of them is empty.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(transparent)]
-pub struct Values(BTreeMap<Identifier, String>);
+pub struct RunValues(BTreeMap<Identifier, String>);
 
-impl Values {
+impl RunValues {
     /// The maximum size of all values, in bytes of JSON.
     pub const MAX_BYTES: usize = 800;
 

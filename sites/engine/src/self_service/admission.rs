@@ -2,14 +2,19 @@
 
 use crate::app::App;
 use crate::attempt::limits;
-use crate::failure::Failure;
-use crate::visitor::origin::Origin;
+use crate::error::AppError;
+use crate::visitor::origin::VisitorOrigin;
 use passquorum_domain::authentication::lockout::AttemptTarget;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 
 /// Counts a started task or search against its origin. Fails if the origin has reached its limit.
-pub(super) fn admit(app: &App, state: &State, config: &RealmConfig, origin: Origin) -> Result<(), Failure> {
+pub(super) fn admit(
+    app: &App,
+    state: &RealmState,
+    config: &RealmConfig,
+    origin: VisitorOrigin,
+) -> Result<(), AppError> {
     let now = app.ports.now();
     let source = limits::source_hash(&app.ports, origin)?;
     if let Some(until) = state.locked_until(AttemptTarget::Source(source), now) {

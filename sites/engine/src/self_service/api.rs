@@ -6,18 +6,18 @@
 use super::engine::Engine;
 use super::run_page::PageContent;
 use super::step_json::{EndJson, StepJson};
-use super::tasks::{DOMAIN, LANGUAGE, PAGE_LANGUAGE, RequestedTask};
+use super::tasks::{DOMAIN_FIELD, LANGUAGE_FIELD, PAGE_LANGUAGE_FIELD, RequestedTask};
 use crate::app::App;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
 use crate::locale::{Texts, text};
-use crate::offline::{CHALLENGE, COMPUTER};
-use crate::run::Progress;
+use crate::offline::{CHALLENGE_FIELD, COMPUTER_FIELD};
+use crate::run::RunProgress;
 use crate::self_service::refusal::ApiRefusal;
-use crate::self_service::{SelfService as _, ShownStep, SubmitResponse};
-use crate::visitor::session::KeptRun;
-use crate::visitor::{Form, Visitor, csrf};
-use passquorum_domain::config::Problem;
+use crate::self_service::{CurrentStep, SelfService as _, SubmitResponse};
+use crate::visitor::session::SealedRun;
+use crate::visitor::{FormData, Visitor, csrf};
+use passquorum_domain::config::ConfigProblem;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
 use serde::{Deserialize, Serialize};
@@ -26,7 +26,7 @@ use std::collections::BTreeMap;
 /// A request to start a workflow.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Beginning {
+pub struct StartRunRequest {
     /// The name in the URL of its first page, such as `forgot-password`, or the id of a workflow that an administrator defined.
     workflow: String,
     /// The user name, as a visitor would type it at the site.
@@ -48,7 +48,7 @@ pub struct Beginning {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StepRequest {
-    run: KeptRun,
+    run: SealedRun,
     /// The user's input. Without it the present step is only shown.
     #[serde(default)]
     fields: Option<BTreeMap<String, String>>,
@@ -57,12 +57,12 @@ pub struct StepRequest {
 /// The present place of a run.
 #[derive(Serialize)]
 pub struct RunPosition {
-    run: KeptRun,
+    run: SealedRun,
     #[serde(flatten)]
     at: PositionJson,
     /// The errors in the input. If there are any, the step is the same as before.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    problems: Vec<Problem>,
+    problems: Vec<ConfigProblem>,
 }
 
 #[derive(Serialize)]
@@ -81,17 +81,21 @@ pub struct ApiUser {
 
 impl ApiUser {
     /// Starts a run and returns its first step.
-    pub async fn begin(app: &App, visitor: Visitor, beginning: Beginning) -> Result<RunPosition, ApiRefusal> {
-        let Beginning { workflow, name, domain, language, computer, challenge } = beginning;
+    pub async fn begin(
+        app: &App,
+        visitor: Visitor,
+        beginning: StartRunRequest,
+    ) -> Result<RunPosition, ApiRefusal> {
+        let StartRunRequest { workflow, name, domain, language, computer, challenge } = beginning;
         let person = Self::new(app, visitor, language.as_ref());
-        let form = Form::from(vec![("name".to_owned(), name)])
-            .with(DOMAIN, domain)
-            .with(COMPUTER, computer)
-            .with(CHALLENGE, challenge)
-            .with(LANGUAGE, language.map(String::from));
+        let form = FormData::from(vec![("name".to_owned(), name)])
+            .with(DOMAIN_FIELD, domain)
+            .with(COMPUTER_FIELD, computer)
+            .with(CHALLENGE_FIELD, challenge)
+            .with(LANGUAGE_FIELD, language.map(String::from));
         let begun = async {
             let task = RequestedTask::named(&workflow)
-                .ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(text::TASK_NOT_OFFERED))?;
+                .ok_or_else(|| AppError::new(ErrorCode::NotFound).saying(text::TASK_NOT_OFFERED))?;
             person.engine.start_run(&person.visitor, task, person.signed(form)?).await
         };
         match begun.await {
@@ -103,14 +107,14 @@ impl ApiUser {
     /// Submits or shows a step, and returns the place of the run after it.
     pub async fn go_on(app: &App, visitor: Visitor, taken: StepRequest) -> Result<RunPosition, ApiRefusal> {
         let StepRequest { run, fields } = taken;
-        let progress = Progress::read(&app.ports, visitor.browser(), &run);
+        let progress = RunProgress::read(&app.ports, visitor.browser(), &run);
         let language = progress.as_ref().ok().and_then(|progress| progress.language.as_ref());
         let person = Self::new(app, visitor, language);
         let progress = progress.map_err(|failure| person.refusal(failure, None))?;
         let Some(fields) = fields else { return person.show_step(run).await };
-        let form = Form::from(fields.into_iter().collect::<Vec<_>>())
+        let form = FormData::from(fields.into_iter().collect::<Vec<_>>())
             .with("step", Some(progress.marker()))
-            .with(LANGUAGE, None);
+            .with(LANGUAGE_FIELD, None);
         let submitted = async {
             let form = person.signed(form)?;
             person.engine.submit_step(&person.visitor, None, run.clone(), form).await
@@ -135,34 +139,39 @@ impl ApiUser {
     }
 
     /// Adds the CSRF token and the language, as a page would.
-    fn signed(&self, form: Form) -> Result<Form, Failure> {
+    fn signed(&self, form: FormData) -> Result<FormData, AppError> {
         let token = csrf::token(&self.engine.0.ports, self.visitor.browser())?;
         let language = self.texts.language().to_string();
-        Ok(form.with(csrf::FIELD, Some(token)).with(PAGE_LANGUAGE, Some(language)))
+        Ok(form.with(csrf::TOKEN_FIELD, Some(token)).with(PAGE_LANGUAGE_FIELD, Some(language)))
     }
 
-    async fn show_step(&self, run: KeptRun) -> Result<RunPosition, ApiRefusal> {
+    async fn show_step(&self, run: SealedRun) -> Result<RunPosition, ApiRefusal> {
         let language = self.texts.language().clone();
         match self.engine.show_step(&self.visitor, language, run.clone()).await {
-            Ok(shown) => self.turn(run, *shown, &Problems::default()),
+            Ok(shown) => self.turn(run, *shown, &FieldErrors::default()),
             Err(failure) => Err(self.refusal(failure, Some(run))),
         }
     }
 
-    fn turn(&self, run: KeptRun, shown: ShownStep, problems: &Problems) -> Result<RunPosition, ApiRefusal> {
+    fn turn(
+        &self,
+        run: SealedRun,
+        shown: CurrentStep,
+        problems: &FieldErrors,
+    ) -> Result<RunPosition, ApiRefusal> {
         let page = shown.in_words(&self.texts).map_err(|failure| self.refusal(failure, None))?;
         let at = match page.at {
             PageContent::Step { form, .. } => PositionJson::Step(form.into()),
             PageContent::End(end) => PositionJson::End(end.into()),
         };
-        let problem = |(field, message): &(String, _)| Problem {
+        let problem = |(field, message): &(String, _)| ConfigProblem {
             field: field.clone(),
             message: self.texts.say(message),
         };
         Ok(RunPosition { run, at, problems: problems.all().iter().map(problem).collect() })
     }
 
-    fn refusal(&self, failure: Failure, run: Option<KeptRun>) -> ApiRefusal {
+    fn refusal(&self, failure: AppError, run: Option<SealedRun>) -> ApiRefusal {
         let now = self.engine.0.ports.now();
         ApiRefusal { run, ..ApiRefusal::of(&failure, self.visitor.request(), &self.texts, now) }
     }

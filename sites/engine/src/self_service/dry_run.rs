@@ -4,9 +4,9 @@
 use crate::activity;
 use crate::app::App;
 use crate::app::script_runs::ScriptRun;
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::locale::Texts;
-use crate::run::{Context, Progress, Stage, Subject, UserState, after_passcode, plan, update};
+use crate::run::{RunConfig, RunContext, RunProgress, RunSubject, UserState, after_passcode, plan, update};
 use crate::visitor::Visitor;
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::config::RealmConfig;
@@ -18,14 +18,14 @@ use passquorum_domain::types::language::Language;
 use std::sync::Arc;
 
 /// The result for one activity.
-pub struct Tried {
+pub struct DryRunStep {
     pub activity: Activity,
     /// Whether the user would reach it.
     pub reached: bool,
     /// Whether the run skips it because the user does not need it.
     pub left_out: bool,
     /// The page that the user would see. None if the activity has no page.
-    pub view: Option<Result<StepForm, Failure>>,
+    pub view: Option<Result<StepForm, AppError>>,
     /// Why the user could not pass it with any input.
     pub obstacle: Option<String>,
     /// The runs of its script, one for each phase.
@@ -50,7 +50,11 @@ pub struct DryRunRequest<'a> {
     pub begins: bool,
 }
 
-pub async fn rehearse(app: &App, trial: DryRunRequest<'_>, texts: &Texts) -> Result<Vec<Tried>, Failure> {
+pub async fn rehearse(
+    app: &App,
+    trial: DryRunRequest<'_>,
+    texts: &Texts,
+) -> Result<Vec<DryRunStep>, AppError> {
     // The output of scripts goes to this administrator only, not into the list of users' runs.
     let app = &app.with_own_runs();
     let ports = &app.ports;
@@ -64,14 +68,14 @@ pub async fn rehearse(app: &App, trial: DryRunRequest<'_>, texts: &Texts) -> Res
         ),
         None => plan(&trial.workflow.activities),
     };
-    let subject = Subject::User { user: trial.user.clone(), hash: trial.subject, basis: None };
-    let mut progress = Progress {
+    let subject = RunSubject::User { user: trial.user.clone(), hash: trial.subject, basis: None };
+    let mut progress = RunProgress {
         kind: trial.workflow.kind,
         name: trial.workflow.name.clone(),
-        ..Progress::new(ports, &trial.config, trial.policy, subject, &trial.typed)
+        ..RunProgress::new(ports, &trial.config, trial.policy, subject, &trial.typed)
     };
     let names = trial.workflow.names.clone();
-    let mut stage = Stage {
+    let mut stage = RunConfig {
         has_set_password: false,
         config: trial.config,
         activities,
@@ -83,12 +87,12 @@ pub async fn rehearse(app: &App, trial: DryRunRequest<'_>, texts: &Texts) -> Res
     let mut tried = Vec::new();
     let mut reached = trial.begins;
     while let Some(activity) = stage.present(&progress).cloned() {
-        let context = Context::new(app, &stage, &progress, &trial.visitor);
+        let context = RunContext::new(app, &stage, &progress, &trial.visitor);
         if activity::is_needless(&context, &activity, false).await {
             let view = None;
             let obstacle = None;
             let script = Vec::new();
-            tried.push(Tried { activity, reached, left_out: true, view, obstacle, script });
+            tried.push(DryRunStep { activity, reached, left_out: true, view, obstacle, script });
             progress.left_out.push(progress.position);
             progress.position = progress.position.saturating_add(1);
             continue;
@@ -114,7 +118,7 @@ pub async fn rehearse(app: &App, trial: DryRunRequest<'_>, texts: &Texts) -> Res
         let mut script = Vec::from(app.script_runs.take());
         // The script runs once more for its page when the form is submitted.
         script.dedup_by_key(|run| run.place.phase);
-        tried.push(Tried { activity, reached, left_out: false, view, obstacle, script });
+        tried.push(DryRunStep { activity, reached, left_out: false, view, obstacle, script });
         reached &= passes;
         progress.values = values;
         progress.position = progress.position.saturating_add(1);
@@ -123,7 +127,7 @@ pub async fn rehearse(app: &App, trial: DryRunRequest<'_>, texts: &Texts) -> Res
 }
 
 /// The text of a failure for the administrator. For a failed script it says where it failed.
-fn why(failure: &Failure) -> String {
+fn why(failure: &AppError) -> String {
     match &failure.cause {
         Some(cause) if failure.code == ErrorCode::ScriptFailed => cause.clone(),
         _ => failure.what().to_string(),

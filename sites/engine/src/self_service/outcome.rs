@@ -2,23 +2,23 @@
 
 use super::RunSummary;
 use crate::connected_systems::results::SystemReport;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts};
-use crate::offline::spelling::Spelled;
-use crate::run::Ending;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts};
+use crate::offline::spelling::SpelledResponse;
+use crate::run::RunOutcome;
 use crate::visitor::step_form::StepForm;
 use passquorum_domain::policy::workflow::{Activity, WorkflowKind};
 use serde::{Deserialize, Serialize};
 
 #[derive(Serialize, Deserialize)]
-pub struct End {
+pub struct EndPage {
     /// False if the directory did not answer.
     pub is_certain: bool,
     pub title: String,
     pub text: Vec<String>,
     /// What the user types at a computer that is away from the network.
     #[serde(default)]
-    pub response: Option<Spelled>,
+    pub response: Option<SpelledResponse>,
     /// What became of a new password in the connected systems.
     #[serde(default)]
     pub systems: Vec<SystemReport>,
@@ -31,21 +31,21 @@ pub struct End {
 pub struct RetryForm {
     pub form: Box<StepForm>,
     pub csrf: String,
-    pub problems: Problems,
+    pub problems: FieldErrors,
 }
 
-impl End {
-    pub fn of(run: &RunSummary, ending: Ending, texts: &Texts) -> Self {
+impl EndPage {
+    pub fn of(run: &RunSummary, ending: RunOutcome, texts: &Texts) -> Self {
         let about = what_it_was(run, ending);
         let is_registration = matches!(about, WorkflowKind::Register | WorkflowKind::Custom)
             && run.activities.iter().any(|activity| matches!(activity, Activity::RegisterMethods(_)));
-        if is_registration && ending != Ending::Unknown {
+        if is_registration && ending != RunOutcome::Unknown {
             let title = texts.text("done-title-methods");
             let text = vec![texts.text("done-methods")];
             return Self { is_certain: true, title, text, response: None, systems: Vec::new(), retry: None };
         }
         Self {
-            is_certain: ending != Ending::Unknown,
+            is_certain: ending != RunOutcome::Unknown,
             title: texts.text(end_title(about, ending).0),
             text: end_texts(about, ending).into_iter().map(|text| texts.text(text.0)).collect(),
             response: None,
@@ -57,10 +57,10 @@ impl End {
 
 /// The kind of task that the texts describe. It depends on what was done, not on the kind of the workflow. If several things were done, the
 /// most important one for the user counts.
-fn what_it_was(run: &RunSummary, ending: Ending) -> WorkflowKind {
+fn what_it_was(run: &RunSummary, ending: RunOutcome) -> WorkflowKind {
     let done = match ending {
-        Ending::Done | Ending::Needless => &run.activities[..],
-        Ending::Unknown => {
+        RunOutcome::Done | RunOutcome::Needless => &run.activities[..],
+        RunOutcome::Unknown => {
             run.activities.get(run.position..).and_then(|rest| rest.get(..1)).unwrap_or_default()
         }
     };
@@ -82,48 +82,51 @@ fn what_it_was(run: &RunSummary, ending: Ending) -> WorkflowKind {
     }
 }
 
-fn end_title(about: WorkflowKind, ending: Ending) -> Key {
+fn end_title(about: WorkflowKind, ending: RunOutcome) -> MessageKey {
     match about {
-        _ if ending == Ending::Unknown => Key("title-unknown-outcome"),
-        WorkflowKind::UnlockAccount if ending == Ending::Needless => Key("done-title-not-locked"),
+        _ if ending == RunOutcome::Unknown => MessageKey("title-unknown-outcome"),
+        WorkflowKind::UnlockAccount if ending == RunOutcome::Needless => MessageKey("done-title-not-locked"),
         WorkflowKind::Register | WorkflowKind::ManageProfile | WorkflowKind::UsePasscode => {
-            Key("done-title-questions")
+            MessageKey("done-title-questions")
         }
-        WorkflowKind::ForgotPassword | WorkflowKind::ManagePasswords => Key("done-title-password"),
-        WorkflowKind::UnlockAccount => Key("done-title-unlock"),
-        WorkflowKind::Notifications => Key("done-title-notifications"),
-        WorkflowKind::Custom => Key("done-title-custom"),
+        WorkflowKind::ForgotPassword | WorkflowKind::ManagePasswords => MessageKey("done-title-password"),
+        WorkflowKind::UnlockAccount => MessageKey("done-title-unlock"),
+        WorkflowKind::Notifications => MessageKey("done-title-notifications"),
+        WorkflowKind::Custom => MessageKey("done-title-custom"),
     }
 }
 
-fn end_texts(about: WorkflowKind, ending: Ending) -> Vec<Key> {
+fn end_texts(about: WorkflowKind, ending: RunOutcome) -> Vec<MessageKey> {
     match (ending, about) {
-        (Ending::Needless, WorkflowKind::UnlockAccount) => vec![Key("done-not-locked")],
-        (Ending::Needless, _) => end_texts(about, Ending::Done),
-        (Ending::Done, WorkflowKind::Register | WorkflowKind::ManageProfile | WorkflowKind::UsePasscode) => {
-            vec![Key("done-questions")]
+        (RunOutcome::Needless, WorkflowKind::UnlockAccount) => vec![MessageKey("done-not-locked")],
+        (RunOutcome::Needless, _) => end_texts(about, RunOutcome::Done),
+        (
+            RunOutcome::Done,
+            WorkflowKind::Register | WorkflowKind::ManageProfile | WorkflowKind::UsePasscode,
+        ) => {
+            vec![MessageKey("done-questions")]
         }
-        (Ending::Done, WorkflowKind::ForgotPassword | WorkflowKind::ManagePasswords) => {
-            vec![Key("done-password")]
+        (RunOutcome::Done, WorkflowKind::ForgotPassword | WorkflowKind::ManagePasswords) => {
+            vec![MessageKey("done-password")]
         }
-        (Ending::Done, WorkflowKind::UnlockAccount) => vec![Key("done-unlock")],
-        (Ending::Done, WorkflowKind::Notifications) => vec![Key("done-notifications")],
-        (Ending::Done, WorkflowKind::Custom) => vec![Key("done-custom")],
-        (Ending::Unknown, WorkflowKind::ForgotPassword | WorkflowKind::ManagePasswords) => {
-            vec![Key("unknown-outcome"), Key("unknown-password")]
+        (RunOutcome::Done, WorkflowKind::UnlockAccount) => vec![MessageKey("done-unlock")],
+        (RunOutcome::Done, WorkflowKind::Notifications) => vec![MessageKey("done-notifications")],
+        (RunOutcome::Done, WorkflowKind::Custom) => vec![MessageKey("done-custom")],
+        (RunOutcome::Unknown, WorkflowKind::ForgotPassword | WorkflowKind::ManagePasswords) => {
+            vec![MessageKey("unknown-outcome"), MessageKey("unknown-password")]
         }
-        (Ending::Unknown, WorkflowKind::UnlockAccount) => {
-            vec![Key("unknown-outcome"), Key("unknown-unlock")]
+        (RunOutcome::Unknown, WorkflowKind::UnlockAccount) => {
+            vec![MessageKey("unknown-outcome"), MessageKey("unknown-unlock")]
         }
-        (Ending::Unknown, WorkflowKind::Custom) => {
-            vec![Key("happened-unknown-outcome"), Key("unknown-other")]
+        (RunOutcome::Unknown, WorkflowKind::Custom) => {
+            vec![MessageKey("happened-unknown-outcome"), MessageKey("unknown-other")]
         }
         (
-            Ending::Unknown,
+            RunOutcome::Unknown,
             WorkflowKind::Register
             | WorkflowKind::ManageProfile
             | WorkflowKind::UsePasscode
             | WorkflowKind::Notifications,
-        ) => vec![Key("unknown-outcome"), Key("unknown-other")],
+        ) => vec![MessageKey("unknown-outcome"), MessageKey("unknown-other")],
     }
 }

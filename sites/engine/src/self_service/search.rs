@@ -2,49 +2,49 @@
 //! it on. Each search needs a check first and counts as a started task, and only users whom a policy serves are shown.
 
 use super::admission::admit;
-use super::tasks::PERSON;
-use crate::activity::{Check, StepView};
+use super::tasks::PERSON_FIELD;
+use crate::activity::{CaptchaCheck, StepView};
 use crate::app::App;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
 use crate::locale::text;
 use crate::self_service::{FoundPerson, SearchOutcome};
 use crate::users;
 use crate::visitor::session::{BrowserId, SealedCookie};
-use crate::visitor::{Form, Visitor};
-use passquorum_domain::config::{PersonSearch, RealmConfig, ShownAttribute};
+use crate::visitor::{FormData, Visitor};
+use passquorum_domain::config::{PersonSearch, RealmConfig, VisibleAttribute};
 use passquorum_domain::directory::{PersonQuery, UserRef};
 use passquorum_domain::policy::workflow::Captcha;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 
 /// The most users of one domain that a search reads. With more matches it only reports that there are too many, so that it reveals
 /// nothing about users whom no policy serves.
-const MOST_CANDIDATES: u32 = 50;
+const MAX_CANDIDATES: u32 = 50;
 
 /// Answers a search. Until the visitor passes the check, the answer is the check.
-pub(super) async fn search(app: &App, visitor: &Visitor, form: &Form) -> Result<SearchOutcome, Failure> {
+pub(super) async fn search(app: &App, visitor: &Visitor, form: &FormData) -> Result<SearchOutcome, AppError> {
     let ports = &app.ports;
     let origin = visitor.origin();
     let state = ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
-    let settings = config.general.logon.search.as_ref().ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    let settings = config.general.logon.search.as_ref().ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
     let typed = form.text("name").unwrap_or("").trim();
-    let query = PersonQuery::parse(typed).map_err(|_| Failure::bad_input(text::SEARCH_INVALID))?;
+    let query = PersonQuery::parse(typed).map_err(|_| AppError::bad_input(text::SEARCH_INVALID))?;
     // The check is valid for this browser and these words only. Passing it twice shows the same result again.
     let draw = |purpose: &str| {
         let words = format!("passquorum search {purpose} {typed}");
         let data = [visitor.browser().as_bytes(), words.as_bytes()].concat();
-        Ok(ports.vault.keyed_hash(Purpose::Session, &data)?.0)
+        Ok(ports.vault.keyed_hash(KeyPurpose::Session, &data)?.0)
     };
-    let check = Check { ports, origin, settings: Captcha::default(), draw: Box::new(draw) };
+    let check = CaptchaCheck { ports, origin, settings: Captcha::default(), draw: Box::new(draw) };
     if form.text("challenge").is_none() {
         return Ok(SearchOutcome::Check {
             view: StepView::for_captcha(&check, None)?,
-            problems: Problems::default(),
+            problems: FieldErrors::default(),
         });
     }
     let problems = check.judge(form).await?;
@@ -64,16 +64,16 @@ async fn people(
     settings: &PersonSearch,
     query: &PersonQuery,
     browser: BrowserId,
-) -> Result<SearchOutcome, Failure> {
+) -> Result<SearchOutcome, AppError> {
     let ports = &app.ports;
-    let shown: Vec<_> = settings.shown.iter().copied().map(ShownAttribute::ldap_name).collect();
+    let shown: Vec<_> = settings.shown.iter().copied().map(VisibleAttribute::ldap_name).collect();
     let expires = ports.now().plus(config.general.session);
     let mut seen = Vec::new();
     let mut people = Vec::new();
     for connection in config.connections.iter().filter(|one| config.may_serve_users_of(one)) {
         let directory = ports.directories.open(connection.id).await?;
-        let candidates = directory.search(query, &shown, MOST_CANDIDATES).await?;
-        if candidates.len() >= MOST_CANDIDATES as usize {
+        let candidates = directory.search(query, &shown, MAX_CANDIDATES).await?;
+        if candidates.len() >= MAX_CANDIDATES as usize {
             return Ok(SearchOutcome::TooMany);
         }
         for candidate in candidates {
@@ -84,7 +84,7 @@ async fn people(
             }
             seen.push(id);
             let matches = match users::matches_of(ports, config, user).await {
-                Err(error) if error.reason == DirectoryReason::Ambiguous => None,
+                Err(error) if error.reason == DirectoryErrorKind::Ambiguous => None,
                 other => other?,
             };
             let Some(matches) = matches else { continue };
@@ -93,7 +93,7 @@ async fn people(
             }
             let name: String = candidate.record.display_name.chars().take(64).collect();
             let chosen: (&UserRef, &str) = (user, &name);
-            let person = SealedCookie::Found.seal(ports, browser, expires, &chosen)?;
+            let person = SealedCookie::SearchResult.seal(ports, browser, expires, &chosen)?;
             people.push(FoundPerson { name, about: candidate.shown, person });
         }
     }
@@ -108,9 +108,9 @@ async fn people(
 pub(super) fn chosen(
     app: &App,
     browser: BrowserId,
-    form: &Form,
-) -> Result<Option<(UserRef, String)>, Failure> {
-    let Some(sealed) = form.text(PERSON) else { return Ok(None) };
-    let person = SealedCookie::Found.open(&app.ports, browser, sealed);
-    person.map(Some).ok_or_else(|| Failure::new(ErrorCode::SessionExpired))
+    form: &FormData,
+) -> Result<Option<(UserRef, String)>, AppError> {
+    let Some(sealed) = form.text(PERSON_FIELD) else { return Ok(None) };
+    let person = SealedCookie::SearchResult.open(&app.ports, browser, sealed);
+    person.map(Some).ok_or_else(|| AppError::new(ErrorCode::SessionExpired))
 }

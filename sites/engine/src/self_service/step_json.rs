@@ -1,8 +1,8 @@
 //! A step as JSON for programs: the texts and fields of its page. `sites/tests/sites/api/steps.rs` compares both.
 
-use super::outcome::End;
+use super::outcome::EndPage;
 use crate::connected_systems::results::SystemReport;
-use crate::visitor::step_form::{self, Button, InputKind, Legend, Paragraph, StepForm};
+use crate::visitor::step_form::{self, InputKind, Legend, Paragraph, StepButton, StepForm};
 use serde::Serialize;
 
 #[derive(Debug, Serialize)]
@@ -12,7 +12,7 @@ pub struct StepJson {
     title: String,
     /// The paragraphs of the page.
     text: Vec<String>,
-    fields: Vec<Field>,
+    fields: Vec<FieldJson>,
 }
 
 #[derive(Debug, Serialize)]
@@ -33,11 +33,11 @@ pub(super) struct EndJson {
 
 /// A field or a button.
 #[derive(Debug, Serialize)]
-struct Field {
+struct FieldJson {
     name: String,
     label: String,
     #[serde(flatten)]
-    takes: Type,
+    takes: InputKindJson,
     secret: bool,
     required: bool,
     #[serde(skip_serializing_if = "String::is_empty")]
@@ -48,7 +48,7 @@ struct Field {
 
 #[derive(Debug, Serialize)]
 #[serde(tag = "type", rename_all = "kebab-case")]
-enum Type {
+enum InputKindJson {
     Text {
         #[serde(skip_serializing_if = "Option::is_none")]
         min_length: Option<u32>,
@@ -56,7 +56,7 @@ enum Type {
         max_length: Option<u32>,
     },
     Choice {
-        options: Vec<Choice>,
+        options: Vec<ChoiceJson>,
     },
     Checkbox,
     /// Replaces *Continue*.
@@ -84,7 +84,7 @@ enum Type {
 }
 
 #[derive(Debug, Serialize)]
-struct Choice {
+struct ChoiceJson {
     value: String,
     label: String,
 }
@@ -115,8 +115,8 @@ impl From<StepForm> for StepJson {
     }
 }
 
-impl From<End> for EndJson {
-    fn from(End { is_certain, title, text, response, systems, retry }: End) -> Self {
+impl From<EndPage> for EndJson {
+    fn from(EndPage { is_certain, title, text, response, systems, retry }: EndPage) -> Self {
         let response = response.map(|response| response.code());
         Self {
             outcome: if is_certain { "done" } else { "unknown" },
@@ -130,36 +130,38 @@ impl From<End> for EndJson {
 }
 
 /// Returns the field, or the texts of a note as an error.
-fn typed(field: step_form::Field) -> Result<Field, Vec<String>> {
-    let step_form::Field { name, label, takes, is_secret, is_required, value, mut hints, rules } = field;
+fn typed(field: step_form::StepField) -> Result<FieldJson, Vec<String>> {
+    let step_form::StepField { name, label, takes, is_secret, is_required, value, mut hints, rules } = field;
     let takes = match takes {
         InputKind::Note => return Err(std::iter::once(label).chain(hints).collect()),
-        InputKind::Text { min_length, max_length, typing: _ } => Type::Text { min_length, max_length },
-        InputKind::Choice { options, is_open: _ } => {
-            let option = |step_form::Choice { value, label }| Choice { value, label };
-            Type::Choice { options: options.into_iter().map(option).collect() }
+        InputKind::Text { min_length, max_length, typing: _ } => {
+            InputKindJson::Text { min_length, max_length }
         }
-        InputKind::Checkbox => Type::Checkbox,
-        InputKind::Fixed => Type::Fixed,
-        InputKind::Work { challenge, bits, instead: _ } => Type::Work { challenge, bits },
-        InputKind::Shown => Type::Shown,
-        InputKind::QrCode => Type::QrCode,
-        InputKind::Link => Type::Link,
+        InputKind::Choice { options, is_open: _ } => {
+            let option = |step_form::StepChoice { value, label }| ChoiceJson { value, label };
+            InputKindJson::Choice { options: options.into_iter().map(option).collect() }
+        }
+        InputKind::Checkbox => InputKindJson::Checkbox,
+        InputKind::Fixed => InputKindJson::Fixed,
+        InputKind::Work { challenge, bits, instead: _ } => InputKindJson::Work { challenge, bits },
+        InputKind::Shown => InputKindJson::Shown,
+        InputKind::QrCode => InputKindJson::QrCode,
+        InputKind::Link => InputKindJson::Link,
         InputKind::Button { about } => {
             hints.splice(..0, Some(about).filter(|about| !about.is_empty()));
-            Type::Button
+            InputKindJson::Button
         }
         InputKind::Passkey { options, creates } => {
-            Type::Passkey { options: serde_json::from_str(&options).unwrap_or_default(), creates }
+            InputKindJson::Passkey { options: serde_json::from_str(&options).unwrap_or_default(), creates }
         }
-        InputKind::Wait { seconds } => Type::Wait { seconds },
+        InputKind::Wait { seconds } => InputKindJson::Wait { seconds },
     };
     hints.extend(rules.into_iter().map(|rule| rule.text));
-    Ok(Field { name, label, takes, secret: is_secret, required: is_required, value, hints })
+    Ok(FieldJson { name, label, takes, secret: is_secret, required: is_required, value, hints })
 }
 
-fn pressed(Button { name, label }: Button, required: bool) -> Field {
+fn pressed(StepButton { name, label }: StepButton, required: bool) -> FieldJson {
     let value = String::new();
     let hints = Vec::new();
-    Field { name, label, takes: Type::Button, secret: false, required, value, hints }
+    FieldJson { name, label, takes: InputKindJson::Button, secret: false, required, value, hints }
 }

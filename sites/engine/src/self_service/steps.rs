@@ -3,11 +3,13 @@
 use super::systems;
 use crate::activity::{self, StepView};
 use crate::app::App;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts, text};
-use crate::run::{Context, Ending, Next, Progress, Stage, StepCompletion, StepResult, basis, update};
-use crate::visitor::{Form, Visitor};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts, text};
+use crate::run::{
+    NextStep, RunConfig, RunContext, RunOutcome, RunProgress, StepCompletion, StepResult, proof_basis, update,
+};
+use crate::visitor::{FormData, Visitor};
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::policy::workflow::Activity;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -15,36 +17,36 @@ use passquorum_domain::types::error_code::ErrorCode;
 /// The page of the present step. `form` is the last input, if the step is shown again.
 pub(crate) async fn show(
     app: &App,
-    stage: &Stage,
-    progress: &Progress,
+    stage: &RunConfig,
+    progress: &RunProgress,
     visitor: &Visitor,
-    form: Option<&Form>,
+    form: Option<&FormData>,
     texts: &Texts,
-) -> Result<StepView, Failure> {
-    let context = Context::new(app, stage, progress, visitor);
-    basis::verify(&context).await.map_err(|failure| stage.told(progress, failure))?;
+) -> Result<StepView, AppError> {
+    let context = RunContext::new(app, stage, progress, visitor);
+    proof_basis::verify(&context).await.map_err(|failure| stage.told(progress, failure))?;
     StepView::for_step(&context, present(stage, progress)?, form, texts).await
 }
 
 /// Takes a step. Returns the progress that the browser must store, and where the run goes. After an error the progress is unchanged.
 pub(crate) async fn submit(
     app: &App,
-    stage: &Stage,
-    progress: &Progress,
+    stage: &RunConfig,
+    progress: &RunProgress,
     visitor: &Visitor,
-    form: &Form,
-) -> Result<(Progress, Next), Failure> {
-    let context = Context::new(app, stage, progress, visitor);
+    form: &FormData,
+) -> Result<(RunProgress, NextStep), AppError> {
+    let context = RunContext::new(app, stage, progress, visitor);
     if let Some(ending) = progress.ending {
         let problems = systems::retry(&context, form).await?;
         let next = progress.clone();
         return Ok(if problems.is_empty() {
-            (next.tried(), Next::End(ending))
+            (next.tried(), NextStep::End(ending))
         } else {
-            (next, Next::Retry(problems))
+            (next, NextStep::Retry(problems))
         });
     }
-    basis::verify(&context).await.map_err(|failure| stage.told(progress, failure))?;
+    proof_basis::verify(&context).await.map_err(|failure| stage.told(progress, failure))?;
     if !context.is_stranger() && context.activity().is_some_and(Activity::needs_proof) {
         context.standing().await.map_err(|failure| stage.told(progress, failure))?;
     }
@@ -56,8 +58,9 @@ pub(crate) async fn submit(
     let result = match taken {
         Ok(result) => result,
         Err(failure) if stops_one_method(&context, &failure) && !visitor.is_program() => {
-            let mut problems = Problems::default();
-            let ends = |until| Key("method-locked").with("ends", text::lock_ends(until, app.ports.now()));
+            let mut problems = FieldErrors::default();
+            let ends =
+                |until| MessageKey("method-locked").with("ends", text::lock_ends(until, app.ports.now()));
             problems.add("", failure.until.map_or_else(|| failure.what(), ends));
             StepResult::retry(problems)
         }
@@ -66,7 +69,7 @@ pub(crate) async fn submit(
             return if again.position == progress.position {
                 Err(stage.told(progress, failure))
             } else {
-                Ok((again, Next::Fail(failure)))
+                Ok((again, NextStep::Fail(failure)))
             };
         }
     };
@@ -76,22 +79,22 @@ pub(crate) async fn submit(
 
 /// The run's progress after a step with this result.
 async fn apply_result(
-    context: &Context<'_>,
-    stage: &Stage,
+    context: &RunContext<'_>,
+    stage: &RunConfig,
     visitor: &Visitor,
-    form: &Form,
+    form: &FormData,
     result: &StepResult,
-) -> Result<Progress, Failure> {
+) -> Result<RunProgress, AppError> {
     let mut progress = context.progress.having_shown(result.strength);
     if result.ticket_used {
         progress = progress.with_next_ticket();
     }
     match &result.next {
-        Next::Retry(_) => return Ok(progress),
-        Next::Fail(failure) => return Ok(stage.after_failure(progress, failure)),
-        Next::Stay(within) => progress.within = within.clone(),
-        Next::End(ending) => progress.ending = Some(*ending),
-        Next::Advance(completion) => {
+        NextStep::Retry(_) => return Ok(progress),
+        NextStep::Fail(failure) => return Ok(stage.after_failure(progress, failure)),
+        NextStep::Stay(within) => progress.within = within.clone(),
+        NextStep::End(ending) => progress.ending = Some(*ending),
+        NextStep::Advance(completion) => {
             match completion {
                 StepCompletion::Passed => progress.update |= update::is_due(context).await,
                 StepCompletion::Scripted(values) => progress.values = values.clone(),
@@ -103,28 +106,33 @@ async fn apply_result(
             }
             progress = on(context, stage, progress, visitor).await;
             if matches!(completion, StepCompletion::Unchanged) {
-                progress.ending = progress.ending.map(|_| Ending::Needless);
+                progress.ending = progress.ending.map(|_| RunOutcome::Needless);
             }
         }
     }
     progress.delivered = context.delivered_by(form)?;
-    basis::follow(context, &mut progress).await;
+    proof_basis::follow(context, &mut progress).await;
     Ok(progress)
 }
 
 /// Whether a lock leaves other methods open. Then the user stays on the page that leads to them.
-fn stops_one_method(context: &Context<'_>, failure: &Failure) -> bool {
+fn stops_one_method(context: &RunContext<'_>, failure: &AppError) -> bool {
     let is_off = failure.until.is_none();
     failure.code == ErrorCode::Locked
         && (is_off || context.claimant().rules(context.config()).separate_counters)
 }
 
 /// The progress after a passed step. Skips activities that this user does not need.
-async fn on(passed: &Context<'_>, stage: &Stage, progress: Progress, visitor: &Visitor) -> Progress {
+async fn on(
+    passed: &RunContext<'_>,
+    stage: &RunConfig,
+    progress: RunProgress,
+    visitor: &Visitor,
+) -> RunProgress {
     let mut next = stage.after(progress);
     let used_recovery_code = activity::used_recovery_code(passed);
     while let Some(present) = stage.present(&next) {
-        let context = Context::new(passed.app, stage, &next, visitor);
+        let context = RunContext::new(passed.app, stage, &next, visitor);
         if !activity::is_needless(&context, present, used_recovery_code).await {
             break;
         }
@@ -134,6 +142,6 @@ async fn on(passed: &Context<'_>, stage: &Stage, progress: Progress, visitor: &V
     next
 }
 
-fn present<'s>(stage: &'s Stage, progress: &Progress) -> Result<&'s Activity, Failure> {
-    stage.present(progress).ok_or_else(|| Failure::new(ErrorCode::SessionExpired))
+fn present<'s>(stage: &'s RunConfig, progress: &RunProgress) -> Result<&'s Activity, AppError> {
+    stage.present(progress).ok_or_else(|| AppError::new(ErrorCode::SessionExpired))
 }

@@ -1,6 +1,6 @@
 //! The tasks of the Self-Service site, and the fields of the form that begins one.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::locale::text;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::ManagementPolicy;
@@ -10,15 +10,15 @@ use passquorum_domain::types::ids::WorkflowId;
 
 /// The form fields with the visitor's languages, for mails and for pages. They are form fields because voters of every release can
 /// read forms.
-pub const LANGUAGE: &str = "language";
-pub const PAGE_LANGUAGE: &str = "page-language";
+pub const LANGUAGE_FIELD: &str = "language";
+pub const PAGE_LANGUAGE_FIELD: &str = "page-language";
 
 /// The field with the chosen domain.
-pub const DOMAIN: &str = "domain";
+pub const DOMAIN_FIELD: &str = "domain";
 /// The field with the domain controller that the visitor's computer uses.
-pub const CONTROLLER: &str = "dc";
+pub const CONTROLLER_FIELD: &str = "dc";
 /// The field with the user whom the visitor chose from a search.
-pub const PERSON: &str = "person";
+pub const PERSON_FIELD: &str = "person";
 
 /// The task that a visitor wants to start.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -31,7 +31,7 @@ pub enum RequestedTask {
 impl RequestedTask {
     /// Finds a task by its name in URLs.
     pub fn named(name: &str) -> Option<Self> {
-        let ready = TASKS.iter().find(|(_, known)| *known == name).map(|(kind, _)| Self::Kind(*kind));
+        let ready = TASK_SLUGS.iter().find(|(_, known)| *known == name).map(|(kind, _)| Self::Kind(*kind));
         ready.or_else(|| name.parse().ok().map(Self::Custom))
     }
 
@@ -45,7 +45,10 @@ impl RequestedTask {
 }
 
 /// The first policy that offers the task. Its texts are shown before the user is known.
-pub fn offered(config: &RealmConfig, task: RequestedTask) -> Result<(&ManagementPolicy, &Workflow), Failure> {
+pub fn offered(
+    config: &RealmConfig,
+    task: RequestedTask,
+) -> Result<(&ManagementPolicy, &Workflow), AppError> {
     // Policies without a scope come last. They serve no user, so they would reveal that a name is unknown.
     let (serving, idle): (Vec<_>, Vec<_>) =
         config.policies.iter().partition(|policy| !policy.scope.is_empty());
@@ -53,11 +56,11 @@ pub fn offered(config: &RealmConfig, task: RequestedTask) -> Result<(&Management
         .into_iter()
         .chain(idle)
         .find_map(|policy| task.of(policy).map(|workflow| (policy, workflow)))
-        .ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(text::TASK_NOT_OFFERED))
+        .ok_or_else(|| AppError::new(ErrorCode::NotFound).saying(text::TASK_NOT_OFFERED))
 }
 
 /// The tasks with their names in URLs. The most needed come first.
-pub const TASKS: [(WorkflowKind, &str); 7] = [
+pub const TASK_SLUGS: [(WorkflowKind, &str); 7] = [
     (WorkflowKind::ForgotPassword, "forgot-password"),
     (WorkflowKind::UnlockAccount, "unlock-account"),
     (WorkflowKind::ManagePasswords, "change-password"),

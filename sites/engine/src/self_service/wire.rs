@@ -1,10 +1,13 @@
 //! [`SelfService`] between a DMZ node and a voter: turns calls into peer messages, and back.
 
 use super::tasks::RequestedTask;
-use super::{Ask, SearchOutcome, Searched, SelfService, SelfServiceAnswer, ShownStep, SubmitResponse};
-use crate::failure::Failure;
-use crate::visitor::session::KeptRun;
-use crate::visitor::{Form, Visitor};
+use super::{
+    CurrentStep, SearchOutcome, SearchResponse, SelfService, SelfServiceRequest, SelfServiceResponse,
+    SubmitResponse,
+};
+use crate::error::AppError;
+use crate::visitor::session::SealedRun;
+use crate::visitor::{FormData, Visitor};
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -13,14 +16,18 @@ use passquorum_domain::types::language::Language;
 /// Sends a request to a voter, which passes it to [`dispatch`].
 #[async_trait]
 pub trait VoterTransport: Send + Sync {
-    async fn send(&self, visitor: &Visitor, request: Ask) -> Result<SelfServiceAnswer, Failure>;
+    async fn send(
+        &self,
+        visitor: &Visitor,
+        request: SelfServiceRequest,
+    ) -> Result<SelfServiceResponse, AppError>;
 }
 
 #[async_trait]
 impl<T: VoterTransport> SelfService for T {
-    async fn csrf_token(&self, visitor: &Visitor) -> Result<String, Failure> {
-        match self.send(visitor, Ask::Enter).await? {
-            SelfServiceAnswer::Entered { csrf } => Ok(csrf),
+    async fn csrf_token(&self, visitor: &Visitor) -> Result<String, AppError> {
+        match self.send(visitor, SelfServiceRequest::Enter).await? {
+            SelfServiceResponse::Entered { csrf } => Ok(csrf),
             _ => Err(unexpected_response()),
         }
     }
@@ -29,21 +36,21 @@ impl<T: VoterTransport> SelfService for T {
         &self,
         visitor: &Visitor,
         task: RequestedTask,
-        form: Form,
-    ) -> Result<KeptRun, Failure> {
+        form: FormData,
+    ) -> Result<SealedRun, AppError> {
         let request = match task {
-            RequestedTask::Kind(task) => Ask::Begin { task, form },
-            RequestedTask::Custom(workflow) => Ask::BeginCustom { workflow, form },
+            RequestedTask::Kind(task) => SelfServiceRequest::Begin { task, form },
+            RequestedTask::Custom(workflow) => SelfServiceRequest::BeginCustom { workflow, form },
         };
         match self.send(visitor, request).await? {
-            SelfServiceAnswer::Begun(run) => Ok(run),
+            SelfServiceResponse::Started(run) => Ok(run),
             _ => Err(unexpected_response()),
         }
     }
 
-    async fn search(&self, visitor: &Visitor, form: Form) -> Result<SearchOutcome, Failure> {
-        match self.send(visitor, Ask::Search { form }).await? {
-            SelfServiceAnswer::Searched(Searched(outcome)) => Ok(outcome),
+    async fn search(&self, visitor: &Visitor, form: FormData) -> Result<SearchOutcome, AppError> {
+        match self.send(visitor, SelfServiceRequest::Search { form }).await? {
+            SelfServiceResponse::Searched(SearchResponse(outcome)) => Ok(outcome),
             _ => Err(unexpected_response()),
         }
     }
@@ -52,10 +59,10 @@ impl<T: VoterTransport> SelfService for T {
         &self,
         visitor: &Visitor,
         language: Language,
-        run: KeptRun,
-    ) -> Result<Box<ShownStep>, Failure> {
-        match self.send(visitor, Ask::ShowIn { language, run }).await? {
-            SelfServiceAnswer::Shown(step) => Ok(step),
+        run: SealedRun,
+    ) -> Result<Box<CurrentStep>, AppError> {
+        match self.send(visitor, SelfServiceRequest::ShowIn { language, run }).await? {
+            SelfServiceResponse::Step(step) => Ok(step),
             _ => Err(unexpected_response()),
         }
     }
@@ -64,69 +71,75 @@ impl<T: VoterTransport> SelfService for T {
         &self,
         visitor: &Visitor,
         only: Option<WorkflowKind>,
-        run: KeptRun,
-        form: Form,
-    ) -> Result<SubmitResponse, Failure> {
+        run: SealedRun,
+        form: FormData,
+    ) -> Result<SubmitResponse, AppError> {
         let request = match only {
-            Some(task) => Ask::SubmitOnly { task, run, form },
-            None => Ask::Submit { run, form },
+            Some(task) => SelfServiceRequest::SubmitOnly { task, run, form },
+            None => SelfServiceRequest::Submit { run, form },
         };
         match self.send(visitor, request).await? {
-            SelfServiceAnswer::Elsewhere => Ok(SubmitResponse::Stale),
-            SelfServiceAnswer::Moved(run) => Ok(SubmitResponse::Continue(run)),
-            SelfServiceAnswer::Again { run, problems, shown } => {
+            SelfServiceResponse::Elsewhere => Ok(SubmitResponse::Stale),
+            SelfServiceResponse::Advanced(run) => Ok(SubmitResponse::Continue(run)),
+            SelfServiceResponse::Retry { run, problems, shown } => {
                 Ok(SubmitResponse::Retry { run, problems, shown })
             }
-            SelfServiceAnswer::Failed { run, failure } => Ok(SubmitResponse::Failed { run, failure }),
+            SelfServiceResponse::Failed { run, failure } => Ok(SubmitResponse::Failed { run, failure }),
             _ => Err(unexpected_response()),
         }
     }
 
-    async fn end_run(&self, visitor: &Visitor, run: KeptRun) -> Result<(), Failure> {
-        self.send(visitor, Ask::End { run }).await.map(drop)
+    async fn end_run(&self, visitor: &Visitor, run: SealedRun) -> Result<(), AppError> {
+        self.send(visitor, SelfServiceRequest::End { run }).await.map(drop)
     }
 }
 
-fn unexpected_response() -> Failure {
-    Failure::internal("a page's request got the wrong kind of answer")
+fn unexpected_response() -> AppError {
+    AppError::internal("a page's request got the wrong kind of answer")
 }
 
 /// Executes a DMZ node's request on a voter.
 pub async fn dispatch(
     service: &dyn SelfService,
     visitor: &Visitor,
-    request: Ask,
-) -> Result<SelfServiceAnswer, Failure> {
+    request: SelfServiceRequest,
+) -> Result<SelfServiceResponse, AppError> {
     Ok(match request {
-        Ask::Enter => SelfServiceAnswer::Entered { csrf: service.csrf_token(visitor).await? },
-        Ask::Begin { task, form } => {
-            SelfServiceAnswer::Begun(service.start_run(visitor, RequestedTask::Kind(task), form).await?)
+        SelfServiceRequest::Enter => {
+            SelfServiceResponse::Entered { csrf: service.csrf_token(visitor).await? }
         }
-        Ask::BeginCustom { workflow, form } => {
-            SelfServiceAnswer::Begun(service.start_run(visitor, RequestedTask::Custom(workflow), form).await?)
+        SelfServiceRequest::Begin { task, form } => {
+            SelfServiceResponse::Started(service.start_run(visitor, RequestedTask::Kind(task), form).await?)
         }
-        Ask::Search { form } => SelfServiceAnswer::Searched(Searched(service.search(visitor, form).await?)),
-        Ask::ShowIn { language, run } => {
-            SelfServiceAnswer::Shown(service.show_step(visitor, language, run).await?)
+        SelfServiceRequest::BeginCustom { workflow, form } => SelfServiceResponse::Started(
+            service.start_run(visitor, RequestedTask::Custom(workflow), form).await?,
+        ),
+        SelfServiceRequest::Search { form } => {
+            SelfServiceResponse::Searched(SearchResponse(service.search(visitor, form).await?))
         }
-        Ask::Submit { run, form } => service.submit_step(visitor, None, run, form).await?.into(),
-        Ask::SubmitOnly { task, run, form } => {
+        SelfServiceRequest::ShowIn { language, run } => {
+            SelfServiceResponse::Step(service.show_step(visitor, language, run).await?)
+        }
+        SelfServiceRequest::Submit { run, form } => {
+            service.submit_step(visitor, None, run, form).await?.into()
+        }
+        SelfServiceRequest::SubmitOnly { task, run, form } => {
             service.submit_step(visitor, Some(task), run, form).await?.into()
         }
-        Ask::End { run } => {
+        SelfServiceRequest::End { run } => {
             service.end_run(visitor, run).await?;
-            SelfServiceAnswer::Ended
+            SelfServiceResponse::Ended
         }
-        Ask::Former => return Err(Failure::new(ErrorCode::BadInput)),
+        SelfServiceRequest::Former => return Err(AppError::new(ErrorCode::BadInput)),
     })
 }
 
-impl From<SubmitResponse> for SelfServiceAnswer {
+impl From<SubmitResponse> for SelfServiceResponse {
     fn from(response: SubmitResponse) -> Self {
         match response {
             SubmitResponse::Stale => Self::Elsewhere,
-            SubmitResponse::Continue(run) => Self::Moved(run),
-            SubmitResponse::Retry { run, problems, shown } => Self::Again { run, problems, shown },
+            SubmitResponse::Continue(run) => Self::Advanced(run),
+            SubmitResponse::Retry { run, problems, shown } => Self::Retry { run, problems, shown },
             SubmitResponse::Failed { run, failure } => Self::Failed { run, failure },
         }
     }

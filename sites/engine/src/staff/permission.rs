@@ -14,18 +14,18 @@ pub enum Permission {
     /// Use the site at all: see the cluster, and sign out.
     Enter,
     /// See the settings, and which policy serves a user.
-    SeeSettings,
+    ViewSettings,
     /// See the list of policies, possibly only some of them.
-    SeePolicies,
+    ViewPolicies,
     /// See the policy that the URL names.
-    SeePolicy,
+    ViewPolicy,
     /// Edit the policy that the URL names.
     EditPolicy,
     /// See past revisions of the configuration, possibly only some of them.
-    SeeHistory,
+    ViewHistory,
     /// Undo a change or restore a revision, if the administrator may edit everything that this changes.
-    TakeBack,
-    SeeAudit,
+    Revert,
+    ViewAudit,
     /// Get suggestions of groups and OUs.
     LookUp,
     /// Request bulk tasks, and see them.
@@ -40,16 +40,18 @@ impl Permission {
         match role {
             AdminRole::Full => true,
             AdminRole::ReadOnly => {
-                matches!(self, Self::Enter | Self::SeeSettings | Self::SeePolicies | Self::SeePolicy)
+                matches!(self, Self::Enter | Self::ViewSettings | Self::ViewPolicies | Self::ViewPolicy)
             }
             AdminRole::Auditor => {
-                matches!(self, Self::Enter | Self::SeeHistory | Self::SeeAudit | Self::LookUp)
+                matches!(self, Self::Enter | Self::ViewHistory | Self::ViewAudit | Self::LookUp)
             }
             AdminRole::Responder => matches!(self, Self::Enter | Self::LookUp | Self::Respond),
             AdminRole::PolicyAdministrator(own) => match self {
-                Self::Enter | Self::SeePolicies | Self::SeeHistory | Self::TakeBack => true,
-                Self::SeePolicy | Self::EditPolicy => policy.is_some_and(|policy| own.contains(&policy)),
-                Self::SeeSettings | Self::SeeAudit | Self::LookUp | Self::Respond | Self::Administer => false,
+                Self::Enter | Self::ViewPolicies | Self::ViewHistory | Self::Revert => true,
+                Self::ViewPolicy | Self::EditPolicy => policy.is_some_and(|policy| own.contains(&policy)),
+                Self::ViewSettings | Self::ViewAudit | Self::LookUp | Self::Respond | Self::Administer => {
+                    false
+                }
             },
         }
     }
@@ -57,9 +59,9 @@ impl Permission {
 
 /// The rights of an administrator: everything that any of their roles permits.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Rights(BTreeSet<AdminRole>);
+pub struct AdminRights(BTreeSet<AdminRole>);
 
-impl Rights {
+impl AdminRights {
     /// The rights of an administrator who is in all these groups.
     pub fn of<'g>(groups: impl IntoIterator<Item = &'g AdministratorGroup>) -> Self {
         Self(groups.into_iter().map(|group| group.role.clone()).collect())

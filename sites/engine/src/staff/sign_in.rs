@@ -7,26 +7,26 @@ pub mod kerberos;
 pub mod openid;
 mod password;
 mod pending;
-mod running;
+mod session_check;
 
 use crate::attempt::Claimant;
-use crate::users::roles::Member;
+use crate::users::roles::GroupMember;
 use crate::users::standing::claims;
 use crate::visitor::Visitor;
-use passquorum_domain::authentication::method_attempt::AttemptPlace;
+use passquorum_domain::authentication::method_attempt::AttemptOrigin;
 pub use password::{credentials, sign_in};
-pub(crate) use pending::OTHER as OTHER_FACTOR;
-pub use pending::{FactorOutcome, FactorPage, PendingSignIn, SigningIn, first_administrator};
-pub use running::{SessionCheck, check_session, in_use, lacks_helpdesk_factor, rights, rights_on};
+pub(crate) use pending::OTHER_FACTOR_FIELD as OTHER_FACTOR;
+pub use pending::{FactorOutcome, FactorPage, PendingSignIn, SignInContext, first_administrator};
+pub use session_check::{SessionCheck, check_session, in_use, lacks_helpdesk_factor, rights, rights_on};
 use uuid::Uuid;
 
-use crate::failure::Failure;
-use crate::locale::Key;
+use crate::error::AppError;
+use crate::locale::MessageKey;
 use crate::ports::Ports;
 use crate::users;
 use crate::users::{DirectoryMatch, DirectoryMatches, roles};
-use crate::visitor::origin::Origin;
-use crate::visitor::session::{GroupMark, SignInMethod, SignInProof, Staff};
+use crate::visitor::origin::VisitorOrigin;
+use crate::visitor::session::{GroupHash, SignInMethod, SignInProof, StaffSession};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{AccountStatus, UserRecord};
 use passquorum_domain::policy::scope::RoleScope;
@@ -35,11 +35,11 @@ use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{KeyedHash, PolicyId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 
 /// A user who has proved who they are.
-pub struct Identified {
+pub struct IdentifiedUser {
     /// The name for the audit.
     pub name: String,
     pub matches: DirectoryMatches,
@@ -48,8 +48,8 @@ pub struct Identified {
     pub claimed: Option<Vec<RoleScope>>,
 }
 
-pub enum Admission {
-    Session(Box<Staff>),
+pub enum SignInDecision {
+    Session(Box<StaffSession>),
     /// The user has to pass a second factor first.
     Pending(Box<PendingSignIn>),
 }
@@ -60,24 +60,26 @@ pub async fn admit(
     ports: &Ports,
     config: &RealmConfig,
     site: Site,
-    Identified { name, matches, way, claimed }: Identified,
-    origin: Origin,
-) -> Result<Admission, Failure> {
+    IdentifiedUser { name, matches, way, claimed }: IdentifiedUser,
+    origin: VisitorOrigin,
+) -> Result<SignInDecision, AppError> {
     if let Some(groups) = &claimed {
         // First of all: a user who is refused here, or still lacks a second factor, needs the protection too.
         claims::remember(ports, config, &matches, groups).await?;
     }
-    let marks = claimed.as_deref().map(|groups| GroupMark::all(ports, groups)).transpose()?;
+    let marks = claimed.as_deref().map(|groups| GroupHash::all(ports, groups)).transpose()?;
     let proof = SignInProof { at: ports.now(), way, second_factor: None, claimed: marks };
-    let member = Member { matches, claimed };
+    let member = GroupMember { matches, claimed };
     let note = format!("{name} from {origin}, {proof}");
     let (staff, lacks_factor) = session_of(ports, config, site, &member, proof.clone(), &note).await?;
     if lacks_factor {
         let policy = lockout_policy(config, &member.matches).await?;
-        return Ok(Admission::Pending(Box::new(PendingSignIn::after(ports, &name, staff, proof, policy))));
+        return Ok(SignInDecision::Pending(Box::new(PendingSignIn::after(
+            ports, &name, staff, proof, policy,
+        ))));
     }
     record_sign_in(ports, &staff, &note).await?;
-    Ok(Admission::Session(Box::new(staff)))
+    Ok(SignInDecision::Session(Box::new(staff)))
 }
 
 /// The session that a user would get, and whether it still lacks a second factor.
@@ -85,45 +87,53 @@ async fn session_of(
     ports: &Ports,
     config: &RealmConfig,
     site: Site,
-    member: &Member,
+    member: &GroupMember,
     proof: SignInProof,
     note: &str,
-) -> Result<(Staff, bool), Failure> {
+) -> Result<(StaffSession, bool), AppError> {
     let matches = &member.matches;
     let checked = if matches.is_access_account(config) {
-        Err(Refusal::AccessAccount)
+        Err(SignInRefusal::AccessAccount)
     } else if !is_usable(matches) {
-        Err(Refusal::NotUsable)
-    } else if proof.claimed.as_ref().is_some_and(|marks| marks.len() > GroupMark::MAX_PER_COOKIE) {
-        Err(Refusal::TooManyClaimedGroups)
+        Err(SignInRefusal::NotUsable)
+    } else if proof.claimed.as_ref().is_some_and(|marks| marks.len() > GroupHash::MAX_PER_COOKIE) {
+        Err(SignInRefusal::TooManyClaimedGroups)
     } else {
-        member.with_role(config, site).await?.ok_or(Refusal::NoRole)
+        member.with_role(config, site).await?.ok_or(SignInRefusal::NoRole)
     };
     let UserRecord { user, display_name, .. } = match checked {
         Ok(matched) => (*matched.record).clone(),
         Err(why) => {
-            let failure = Failure::new(ErrorCode::Forbidden).saying(Key("sign-in-no-role"));
+            let failure = AppError::new(ErrorCode::Forbidden).saying(MessageKey("sign-in-no-role"));
             return Err(refused(ports, site, &format!("{note}: {why:?}"), failure).await);
         }
     };
     let (groups, needs_factor) = if site == Site::Admin {
         let groups = member.administrator_groups(config).await?;
         let scopes: Vec<_> =
-            groups.iter().take(GroupMark::MAX_PER_COOKIE).map(|group| group.members()).collect();
-        (Some(GroupMark::all(ports, &scopes)?), roles::need_factor(config, &groups))
+            groups.iter().take(GroupHash::MAX_PER_COOKIE).map(|group| group.members()).collect();
+        (Some(GroupHash::all(ports, &scopes)?), roles::need_factor(config, &groups))
     } else {
         (None, roles::operators_need_factor(config))
     };
     let subject = users::subject(ports, matches.user())?;
     let password_set = password_set(matches);
     let revocation = ports.consensus.local().revocation(subject).mark;
-    let staff =
-        Staff { site, user, subject, display_name, groups, password_set, proof: Some(proof), revocation };
+    let staff = StaffSession {
+        site,
+        user,
+        subject,
+        display_name,
+        groups,
+        password_set,
+        proof: Some(proof),
+        revocation,
+    };
     let lacks_factor = needs_factor && !staff.has_second_factor();
     Ok((staff, lacks_factor))
 }
 
-async fn record_sign_in(ports: &Ports, staff: &Staff, note: &str) -> Result<(), Failure> {
+async fn record_sign_in(ports: &Ports, staff: &StaffSession, note: &str) -> Result<(), AppError> {
     ports
         .record(Actor::User(staff.subject), AuditEvent::SignedIn(staff.site), Some(staff.subject), note)
         .await
@@ -131,7 +141,7 @@ async fn record_sign_in(ports: &Ports, staff: &Staff, note: &str) -> Result<(), 
 
 /// Why a sign-in was refused, for the audit.
 #[derive(Debug)]
-enum Refusal {
+enum SignInRefusal {
     NoSuchUser,
     /// The access account of a connection, whose password is never checked here.
     AccessAccount,
@@ -148,7 +158,7 @@ enum Refusal {
 }
 
 /// Records a refused sign-in in the audit, and returns the failure to show.
-pub async fn refused(ports: &Ports, site: Site, note: &str, failure: Failure) -> Failure {
+pub async fn refused(ports: &Ports, site: Site, note: &str, failure: AppError) -> AppError {
     ports.record(Actor::Anonymous, AuditEvent::SignInRefused(site), None, note).await.err().unwrap_or(failure)
 }
 
@@ -160,7 +170,7 @@ fn counter(ports: &Ports, site: Site, subject: KeyedHash) -> Result<KeyedHash, V
     let place: &[u8] =
         if is_apart { b"passquorum helpdesk sign-in: " } else { b"passquorum staff sign-in: " };
     let data = [place, &subject.0].concat();
-    ports.vault.keyed_hash(Purpose::Subject, &data)
+    ports.vault.keyed_hash(KeyPurpose::Subject, &data)
 }
 
 /// A visitor who signs in as this user. `dialogue` is the random id of the sign-in.
@@ -174,7 +184,7 @@ fn claimant(
 ) -> Result<Claimant, VaultError> {
     let counter = counter(ports, site, subject)?;
     let browser = visitor.own_browser();
-    Ok(Claimant { subject, counter, policy, place: AttemptPlace::SignIn, dialogue, browser })
+    Ok(Claimant { subject, counter, policy, place: AttemptOrigin::SignIn, dialogue, browser })
 }
 
 /// The keys of a user's counters at both sites.
@@ -187,7 +197,7 @@ pub fn counters(ports: &Ports, subject: KeyedHash) -> Vec<KeyedHash> {
 async fn lockout_policy(
     config: &RealmConfig,
     matches: &DirectoryMatches,
-) -> Result<Option<PolicyId>, Failure> {
+) -> Result<Option<PolicyId>, AppError> {
     // A guess is enough here: only administrators can correct a scope that cannot be decided, so they must get in.
     let own = users::likely(config, matches).await?;
     Ok(own.or(config.policies.first()).map(|policy| policy.id).filter(|policy| !config.is_delegated(*policy)))

@@ -2,19 +2,19 @@
 //! derive from a keyed hash, so the same name always gets the same ones.
 
 use super::DecoyUser;
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{LoginName, UserRef};
-use passquorum_domain::mail::MailAddress;
+use passquorum_domain::email::EmailAddress;
 use passquorum_domain::policy::qa::{QaPolicy, QuestionKind};
-use passquorum_domain::policy::workflow::QuestionSort;
+use passquorum_domain::policy::workflow::QuestionCategory;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::language::Language;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 
 /// Examples of questions that users write themselves.
-const OWN: [&str; 12] = [
+const CUSTOM_QUESTIONS: [&str; 12] = [
     "What did I call my first bicycle?",
     "Where did we spend the first holiday?",
     "What is my grandmother's favourite dish?",
@@ -35,15 +35,23 @@ pub fn questions(
     qa: &QaPolicy,
     subject: KeyedHash,
     language: Option<&Language>,
-) -> Result<Vec<(QuestionSort, String)>, Failure> {
+) -> Result<Vec<(QuestionCategory, String)>, AppError> {
     let mandatory = qa.of_kind(QuestionKind::Mandatory).map(|question| question.said_in(language).to_owned());
     let mandatory = mandatory.collect();
     let optional = qa.of_kind(QuestionKind::Optional);
     let optional = optional.map(|question| (question.text.as_str(), question.said_in(language)));
     let optional = pick(ports, subject, optional, qa.optional_to_register)?;
-    let own = pick(ports, subject, OWN.into_iter().map(|text| (text, text)), qa.user_defined_to_register)?;
-    let sorted =
-        [(QuestionSort::Mandatory, mandatory), (QuestionSort::Optional, optional), (QuestionSort::Own, own)];
+    let own = pick(
+        ports,
+        subject,
+        CUSTOM_QUESTIONS.into_iter().map(|text| (text, text)),
+        qa.user_defined_to_register,
+    )?;
+    let sorted = [
+        (QuestionCategory::Mandatory, mandatory),
+        (QuestionCategory::Optional, optional),
+        (QuestionCategory::Own, own),
+    ];
     Ok(sorted.into_iter().flat_map(|(sort, texts)| texts.into_iter().map(move |text| (sort, text))).collect())
 }
 
@@ -55,17 +63,17 @@ pub fn masked_address(
     subject: KeyedHash,
     user: Option<&UserRef>,
     typed: &str,
-    sender: &MailAddress,
-) -> Result<String, Failure> {
+    sender: &EmailAddress,
+) -> Result<String, AppError> {
     let name = LoginName::parse(typed).map(|name| name.normalize_blanks().to_string()).unwrap_or_default();
     let account = name.rsplit('\\').next().unwrap_or_default();
     let identifier = config.general.logon.identifier.as_ref();
     let by_mail = identifier.is_some_and(|identifier| identifier.attribute.eq_ignore_ascii_case("mail"));
-    if let (true, Ok(address)) = (by_mail, account.parse::<MailAddress>()) {
+    if let (true, Ok(address)) = (by_mail, account.parse::<EmailAddress>()) {
         return Ok(address.masked());
     }
     let data = [b"passquorum decoy address: ".as_slice(), &subject.0].concat();
-    let KeyedHash([chance, letter, side, ..]) = ports.vault.keyed_hash(Purpose::Subject, &data)?;
+    let KeyedHash([chance, letter, side, ..]) = ports.vault.keyed_hash(KeyPurpose::Subject, &data)?;
     let may_be_own = identifier.is_none() && chance < 208;
     let own = account.chars().next().filter(|first| first.is_ascii_alphanumeric() && may_be_own);
     let first = own.unwrap_or(char::from(b'a' + letter % 26));
@@ -78,18 +86,18 @@ pub fn masked_address(
     let domain = connection
         .and_then(DomainConnection::dns_domain)
         .filter(|_| side < 128 && config.has_several_domains());
-    Ok(MailAddress::mask(first, domain.as_deref().unwrap_or(sender.domain())))
+    Ok(EmailAddress::mask(first, domain.as_deref().unwrap_or(sender.domain())))
 }
 
 /// A complete set of questions for a preview: the first of each list.
-pub fn example(qa: &QaPolicy, language: Option<&Language>) -> Vec<(QuestionSort, String)> {
+pub fn example(qa: &QaPolicy, language: Option<&Language>) -> Vec<(QuestionCategory, String)> {
     let listed =
         |kind, sort| qa.of_kind(kind).map(move |question| (sort, question.said_in(language).to_owned()));
     let optional =
-        listed(QuestionKind::Optional, QuestionSort::Optional).take(qa.optional_to_register as usize);
-    let own = OWN.iter().map(|text| (QuestionSort::Own, (*text).to_owned()));
+        listed(QuestionKind::Optional, QuestionCategory::Optional).take(qa.optional_to_register as usize);
+    let own = CUSTOM_QUESTIONS.iter().map(|text| (QuestionCategory::Own, (*text).to_owned()));
     let own = own.take(qa.user_defined_to_register as usize);
-    listed(QuestionKind::Mandatory, QuestionSort::Mandatory).chain(optional).chain(own).collect()
+    listed(QuestionKind::Mandatory, QuestionCategory::Mandatory).chain(optional).chain(own).collect()
 }
 
 /// Picks `count` of the candidates. Each is a pair of the text that decides its rank, together with the subject, and the text to show.
@@ -98,13 +106,13 @@ fn pick<'a>(
     subject: KeyedHash,
     candidates: impl Iterator<Item = (&'a str, &'a str)>,
     count: u32,
-) -> Result<Vec<String>, Failure> {
+) -> Result<Vec<String>, AppError> {
     let rank = |text: &str| {
         let data = [b"passquorum decoy: ".as_slice(), &subject.0, text.as_bytes()].concat();
-        ports.vault.keyed_hash(Purpose::Subject, &data)
+        ports.vault.keyed_hash(KeyPurpose::Subject, &data)
     };
     let mut ranked =
-        candidates.map(|(text, shown)| Ok((rank(text)?, shown))).collect::<Result<Vec<_>, Failure>>()?;
+        candidates.map(|(text, shown)| Ok((rank(text)?, shown))).collect::<Result<Vec<_>, AppError>>()?;
     ranked.sort_unstable();
     Ok(ranked.into_iter().take(count as usize).map(|(_, text)| text.to_owned()).collect())
 }

@@ -4,28 +4,28 @@
 pub mod owners;
 
 use super::{is_looked_for, staff_connections};
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use futures::future::{join_all, try_join_all};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{NamingRoot, ObjectGuid, UserId, UserRecord, UserRef};
-use passquorum_domain::planted::{self, Plant};
-use passquorum_domain::ports::{DirectoryError, DirectoryReason, VaultError};
+use passquorum_domain::planted::{self, PlantedBug};
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, VaultError};
 use passquorum_domain::projections::findings::{Finding, Severity};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::id_owner::{IdOwner, OwnerRecord};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::time::timeout;
 
 /// How long a lookup waits for a directory that is not the user's own.
-const TWIN_TIMEOUT: Duration = Duration::from_secs(1);
+const DUPLICATE_LOOKUP_TIMEOUT: Duration = Duration::from_secs(1);
 const MAX_IDS_IN_NOTICE: usize = 20;
 
 /// The key of a user's credentials, counters, tickets and audit records.
@@ -38,7 +38,7 @@ pub fn subject(ports: &Ports, user: &UserRef) -> Result<KeyedHash, VaultError> {
         IdOwner::Directory(owner) => owner == id.directory,
         IdOwner::Unknown => false,
     };
-    if is_owner || planted::on(Plant::ShareIdsAcrossDirectories) {
+    if is_owner || planted::on(PlantedBug::ShareIdsAcrossDirectories) {
         Ok(bare)
     } else {
         qualified_key(ports, id)
@@ -51,14 +51,14 @@ pub fn owns_id(ports: &Ports, user: &UserRef) -> Result<bool, VaultError> {
 }
 
 fn bare_key(ports: &Ports, guid: ObjectGuid) -> Result<KeyedHash, VaultError> {
-    ports.vault.keyed_hash(Purpose::Subject, &guid.0)
+    ports.vault.keyed_hash(KeyPurpose::Subject, &guid.0)
 }
 
 fn qualified_key(ports: &Ports, id: UserId) -> Result<KeyedHash, VaultError> {
-    ports.vault.keyed_hash(Purpose::Subject, &id.to_bytes())
+    ports.vault.keyed_hash(KeyPurpose::Subject, &id.to_bytes())
 }
 
-pub(crate) fn user_id(state: &State, user: &UserRef) -> UserId {
+pub(crate) fn user_id(state: &RealmState, user: &UserRef) -> UserId {
     let directory = config_of(state, user)
         .and_then(|config| Some(state.directory_of(config, config.connection(user.connection)?)));
     directory
@@ -66,7 +66,7 @@ pub(crate) fn user_id(state: &State, user: &UserRef) -> UserId {
 }
 
 /// The newest configuration with the user's connection. A bulk task may outlive its connection.
-fn config_of<'s>(state: &'s State, user: &UserRef) -> Option<&'s RealmConfig> {
+fn config_of<'s>(state: &'s RealmState, user: &UserRef) -> Option<&'s RealmConfig> {
     let mut configs = state.config().into_iter().chain(state.revisions().rev().map(|kept| &kept.config));
     configs.find(|config| config.connection(user.connection).is_some()).map(|config| &**config)
 }
@@ -81,7 +81,7 @@ fn twin_connections<'c>(ports: &Ports, config: &'c RealmConfig, user: &UserRef) 
     let state = ports.consensus.local();
     let lacks_owner = state.lacks_id_owners()
         && !bare_key(ports, user.guid).is_ok_and(|key| state.id_owner(key) != IdOwner::NotRecorded)
-        && !planted::on(Plant::ShareIdsAcrossDirectories);
+        && !planted::on(PlantedBug::ShareIdsAcrossDirectories);
     let directory = config.user_id(user).directory;
     let shares_key = |other: &DomainConnection| {
         if config.directory_of(other) == directory {
@@ -108,7 +108,7 @@ async fn read_name(
 ) -> Result<Option<String>, DirectoryError> {
     let user = UserRef { connection: connection.id, guid, dc: String::new() };
     let record = match ports.directories.open(connection.id).await?.read(&user).await {
-        Err(error) if error.reason == DirectoryReason::NotFound => return Ok(None),
+        Err(error) if error.reason == DirectoryErrorKind::NotFound => return Ok(None),
         other => other?,
     };
     let is_held = match connection.ldaps().filter(|ldaps| ldaps.kind.is_windows_domain()) {
@@ -128,7 +128,7 @@ async fn find_holders(
 ) -> Vec<String> {
     let mut requests = Vec::new();
     for connection in connections {
-        requests.push(timeout(TWIN_TIMEOUT, read_name(ports, connection, guid)));
+        requests.push(timeout(DUPLICATE_LOOKUP_TIMEOUT, read_name(ports, connection, guid)));
     }
     let responses = join_all(requests).await;
     let mut names = BTreeMap::new();
@@ -156,7 +156,7 @@ pub(super) async fn has_twin(ports: &Ports, config: &RealmConfig, record: &UserR
 }
 
 /// Strangers can cause any number of lookups, so an id gets one record in the audit window.
-async fn audit_twin(ports: &Ports, guid: ObjectGuid, note: &str) -> Result<(), Failure> {
+async fn audit_twin(ports: &Ports, guid: ObjectGuid, note: &str) -> Result<(), AppError> {
     let key = bare_key(ports, guid)?;
     let event = AuditEvent::NotServed(Site::SelfService);
     let state = ports.consensus.local();
@@ -178,14 +178,14 @@ pub(crate) async fn reserve_key(
     config: &RealmConfig,
     user: &UserRef,
     key: KeyedHash,
-) -> Result<(), Failure> {
+) -> Result<(), AppError> {
     let mut requests = Vec::new();
     for connection in twin_connections(ports, config, user) {
         requests.push(read_name(ports, connection, user.guid));
     }
     let twins = try_join_all(requests).await?;
     if twins.iter().any(Option::is_some) {
-        return Err(Failure::new(ErrorCode::SessionExpired));
+        return Err(AppError::new(ErrorCode::SessionExpired));
     }
     if owners::are_due(&ports.consensus.local()) {
         // The leader may have listed this directory before the account existed.
@@ -195,11 +195,11 @@ pub(crate) async fn reserve_key(
         // Brings the local state, from which the key comes, up to date.
         ports.current().await?;
     }
-    if subject(ports, user)? == key { Ok(()) } else { Err(Failure::new(ErrorCode::SessionExpired)) }
+    if subject(ports, user)? == key { Ok(()) } else { Err(AppError::new(ErrorCode::SessionExpired)) }
 }
 
 /// Tells administrators about ids whose owner is not recorded or unknown.
-pub async fn notices(ports: &Ports, state: &State) -> Vec<Finding> {
+pub async fn notices(ports: &Ports, state: &RealmState) -> Vec<Finding> {
     let mut notices = Vec::from_iter(shared_ids_notice(ports, state).await);
     if state.lacks_id_owners() {
         let remedy = if state.level() < FeatureLevel::NINTH {
@@ -214,7 +214,7 @@ pub async fn notices(ports: &Ports, state: &State) -> Vec<Finding> {
     notices
 }
 
-async fn shared_ids_notice(ports: &Ports, state: &State) -> Option<Finding> {
+async fn shared_ids_notice(ports: &Ports, state: &RealmState) -> Option<Finding> {
     let config = state.config().filter(|config| config.has_several_directories())?;
     let connections: Vec<_> = config.user_connections().collect();
     let mut requests = Vec::new();

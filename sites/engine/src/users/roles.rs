@@ -4,18 +4,18 @@ use super::{DirectoryMatch, DirectoryMatches};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::admin_role::AdministratorGroup;
 use passquorum_domain::config::factors::StaffRole;
-use passquorum_domain::policy::scope::{Belonging, RoleScope};
+use passquorum_domain::policy::scope::{RoleScope, ScopeMemberships};
 use passquorum_domain::ports::DirectoryError;
 use passquorum_domain::state::audit::Site;
 
 /// A user as a member of groups.
-pub struct Member {
+pub struct GroupMember {
     pub matches: DirectoryMatches,
     /// The groups that an issuer has claimed. They give roles instead of the directory's groups.
     pub(crate) claimed: Option<Vec<RoleScope>>,
 }
 
-impl Member {
+impl GroupMember {
     pub async fn is_in(&self, scopes: &[RoleScope]) -> Result<bool, DirectoryError> {
         Ok(self.match_in(scopes).await?.is_some())
     }
@@ -106,7 +106,7 @@ async fn match_in<'w>(
     matches: &'w DirectoryMatches,
 ) -> Result<Option<&'w DirectoryMatch>, DirectoryError> {
     for matched in matches.iter() {
-        let Belonging { to, unproven, .. } = membership(scopes, matched).await?;
+        let ScopeMemberships { to, unproven, .. } = membership(scopes, matched).await?;
         if to.iter().any(|group| !unproven.contains(group)) {
             return Ok(Some(matched));
         }
@@ -117,7 +117,7 @@ async fn match_in<'w>(
 /// Whether a user is in one of the denied groups. A denied group that no longer exists keeps everybody out, since its members are unknown.
 async fn is_kept_out(denied: &[RoleScope], matches: &DirectoryMatches) -> Result<bool, DirectoryError> {
     for matched in matches.iter() {
-        let Belonging { to, gone, .. } = membership(denied, matched).await?;
+        let ScopeMemberships { to, gone, .. } = membership(denied, matched).await?;
         if !to.is_empty() || !gone.is_empty() {
             return Ok(true);
         }
@@ -126,13 +126,16 @@ async fn is_kept_out(denied: &[RoleScope], matches: &DirectoryMatches) -> Result
 }
 
 /// The groups that a user is in, among those of this connection's domain.
-async fn membership(scopes: &[RoleScope], matched: &DirectoryMatch) -> Result<Belonging, DirectoryError> {
+async fn membership(
+    scopes: &[RoleScope],
+    matched: &DirectoryMatch,
+) -> Result<ScopeMemberships, DirectoryError> {
     let own = |scope: &&RoleScope| scope.connection == matched.record.user.connection;
     let mut groups: Vec<_> = scopes.iter().filter(own).map(|scope| scope.group.clone()).collect();
     groups.sort();
     groups.dedup();
     if groups.is_empty() {
-        return Ok(Belonging::default());
+        return Ok(ScopeMemberships::default());
     }
     let belonging = matched.directory.belonging(&matched.record, &groups, &[]).await?;
     for group in &belonging.gone {

@@ -1,6 +1,6 @@
 //! The one decision about a user's standing (ordinary, staff, protected or an access account) and about the policy that serves them.
 //!
-//! Invariants: only [`assess`] creates a [`Standing`]; no ticket opens and no run changes a method without one; it is never stored, so
+//! Invariants: only [`assess`] creates a [`UserStanding`]; no ticket opens and no run changes a method without one; it is never stored, so
 //! each request that changes something asks again.
 
 pub mod claims;
@@ -10,16 +10,16 @@ use super::{DirectoryMatch, DirectoryMatches, matches_of, once_each};
 use crate::ports::Ports;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::UserRef;
-use passquorum_domain::planted::{self, Plant};
+use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::scope::{Belonging, RoleScope, ScopeDecision, ScopePart};
-use passquorum_domain::policy::workflow::{AuthenticationMethods, Factor, Requirement};
-use passquorum_domain::ports::{DirectoryError, DirectoryReason, Retry};
+use passquorum_domain::policy::scope::{RoleScope, ScopeDecision, ScopeMemberships, ScopePart};
+use passquorum_domain::policy::workflow::{AuthenticationMethods, Factor, ProofRequirement};
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RetrySafety};
 use passquorum_domain::state::audit::Site;
 
 /// What sets a user apart from ordinary users. Several of these may hold.
 #[derive(Debug, Clone, Copy)]
-pub struct Standing {
+pub struct UserStanding {
     is_staff: bool,
     is_protected: bool,
     is_access_account: bool,
@@ -27,7 +27,7 @@ pub struct Standing {
     needs_second_factor: bool,
 }
 
-impl Standing {
+impl UserStanding {
     /// Whether the directory or an issuer's claim puts the user into a group with a role.
     #[must_use]
     pub fn is_staff(self) -> bool {
@@ -95,7 +95,7 @@ pub struct ServingPolicy<'c, 'm> {
 }
 
 pub struct UserAssessment<'c, 'm> {
-    pub standing: Standing,
+    pub standing: UserStanding,
     /// In the order of the policies.
     pub decisions: Vec<PolicyDecision<'c, 'm>>,
 }
@@ -135,9 +135,9 @@ fn first_allowing<'a, 'c: 'a, 'm: 'a>(
                 return Err(DirectoryError {
                     dc: matched.record.user.dc.clone(),
                     operation: "read scope",
-                    reason: DirectoryReason::NotFound,
+                    reason: DirectoryErrorKind::NotFound,
                     ad_code: None,
-                    retry: Retry::Pointless,
+                    retry: RetrySafety::Pointless,
                 });
             }
             ScopeDecision::Denied(_) | ScopeDecision::NotNamed => {}
@@ -151,7 +151,7 @@ pub async fn assess<'c, 'm>(
     config: &'c RealmConfig,
     matches: &'m DirectoryMatches,
 ) -> Result<UserAssessment<'c, 'm>, DirectoryError> {
-    let memberships = Memberships::read(config, matches, &[]).await?;
+    let memberships = MembershipsByConnection::read(config, matches, &[]).await?;
     let standing = memberships.standing(config);
     Ok(UserAssessment { standing, decisions: memberships.decide(config, standing) })
 }
@@ -162,11 +162,11 @@ pub async fn privileged_needs(
     config: &RealmConfig,
     user: &UserRef,
     methods: &AuthenticationMethods,
-) -> Result<Option<Requirement>, DirectoryError> {
+) -> Result<Option<ProofRequirement>, DirectoryError> {
     let Some(privileged) = &methods.privileged else { return Ok(None) };
     let needs = methods.needs.and(privileged.needs);
     let Some(matches) = matches_of(ports, config, user).await? else { return Ok(Some(needs)) };
-    let memberships = Memberships::read(config, &matches, &privileged.groups).await?;
+    let memberships = MembershipsByConnection::read(config, &matches, &privileged.groups).await?;
     let standing = memberships.standing(config);
     // A later policy may have been chosen only because this requirement demands a factor.
     let applies = standing.is_privileged()
@@ -212,12 +212,12 @@ fn skip_for_privileged(
 }
 
 /// A user's groups and OUs among those that the configuration names.
-struct Memberships<'m> {
+struct MembershipsByConnection<'m> {
     matches: &'m DirectoryMatches,
-    by_connection: Vec<(&'m DirectoryMatch, Belonging)>,
+    by_connection: Vec<(&'m DirectoryMatch, ScopeMemberships)>,
 }
 
-impl<'m> Memberships<'m> {
+impl<'m> MembershipsByConnection<'m> {
     async fn read(
         config: &RealmConfig,
         matches: &'m DirectoryMatches,
@@ -239,7 +239,7 @@ impl<'m> Memberships<'m> {
         Ok(Self { matches, by_connection })
     }
 
-    fn belonging_for(&self, group: &RoleScope) -> Option<&Belonging> {
+    fn belonging_for(&self, group: &RoleScope) -> Option<&ScopeMemberships> {
         let found =
             self.by_connection.iter().find(|(matched, _)| matched.record.user.connection == group.connection);
         found.map(|(_, belonging)| belonging)
@@ -251,7 +251,7 @@ impl<'m> Memberships<'m> {
         let is_claimed =
             self.matches.claimed_groups.iter().any(|claimed| claimed.group.is_same(&group.group));
         self.belonging_for(group).is_some_and(|belonging| belonging.to.contains(&group.group))
-            || (is_claimed && !planted::on(Plant::IgnoreClaimedRoles))
+            || (is_claimed && !planted::on(PlantedBug::IgnoreClaimedRoles))
     }
 
     /// Only such a membership lifts a protection.
@@ -265,11 +265,11 @@ impl<'m> Memberships<'m> {
         self.belonging_for(group).is_some_and(|belonging| belonging.gone.contains(&group.group))
     }
 
-    fn standing(&self, config: &RealmConfig) -> Standing {
+    fn standing(&self, config: &RealmConfig) -> UserStanding {
         let admin_groups: Vec<_> =
             config.administrators.iter().filter(|group| self.contains(&group.members())).collect();
         let is_operator = groups_of(config, Site::Helpdesk).iter().any(|group| self.contains(group));
-        Standing {
+        UserStanding {
             is_staff: is_operator || !admin_groups.is_empty(),
             is_protected: self.by_connection.iter().any(|(_, belonging)| belonging.is_protected),
             is_access_account: self.matches.is_access_account(config),
@@ -281,7 +281,7 @@ impl<'m> Memberships<'m> {
         }
     }
 
-    fn decide<'c>(&self, config: &'c RealmConfig, standing: Standing) -> Vec<PolicyDecision<'c, 'm>> {
+    fn decide<'c>(&self, config: &'c RealmConfig, standing: UserStanding) -> Vec<PolicyDecision<'c, 'm>> {
         let mut decisions = Vec::new();
         let mut follows_delegated = false;
         for policy in &config.policies {
@@ -310,7 +310,7 @@ impl<'m> Memberships<'m> {
         decisions
     }
 
-    fn skips_first_policy(&self, config: &RealmConfig, standing: Standing) -> bool {
+    fn skips_first_policy(&self, config: &RealmConfig, standing: UserStanding) -> bool {
         self.decide(config, standing)
             .into_iter()
             .find(|decision| {

@@ -1,26 +1,26 @@
 //! The CSRF token, which ties a form to the browser that got its page. It is a keyed hash of the browser's id: another site cannot
 //! forge it, and any node can check it.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use crate::visitor::session::BrowserId;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use passquorum_domain::ports::VaultError;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use subtle::ConstantTimeEq;
 
-pub const FIELD: &str = "csrf";
+pub const TOKEN_FIELD: &str = "csrf";
 
 pub fn token(ports: &Ports, browser: BrowserId) -> Result<String, VaultError> {
     let data = [b"passquorum csrf token: ".as_slice(), browser.as_bytes()].concat();
-    ports.vault.keyed_hash(Purpose::Session, &data).map(|hash| URL_SAFE_NO_PAD.encode(hash.0))
+    ports.vault.keyed_hash(KeyPurpose::Session, &data).map(|hash| URL_SAFE_NO_PAD.encode(hash.0))
 }
 
 /// Refuses a form without this browser's token.
-pub fn check(ports: &Ports, browser: BrowserId, given: Option<&str>) -> Result<(), Failure> {
+pub fn check(ports: &Ports, browser: BrowserId, given: Option<&str>) -> Result<(), AppError> {
     let expected = token(ports, browser)?;
     let right = given.is_some_and(|given| given.as_bytes().ct_eq(expected.as_bytes()).into());
-    if right { Ok(()) } else { Err(Failure::new(ErrorCode::Csrf)) }
+    if right { Ok(()) } else { Err(AppError::new(ErrorCode::Csrf)) }
 }

@@ -1,33 +1,33 @@
 //! A submitted form.
 
-use crate::failure::Failure;
-use crate::locale::Key;
+use crate::error::AppError;
+use crate::locale::MessageKey;
 use crate::locale::text;
-use passquorum_domain::authentication::secret::{Answer, Password, SecretError};
+use passquorum_domain::authentication::secret::{Password, SecretError, SecurityAnswer};
 use serde::{Deserialize, Serialize, Serializer};
 use zeroize::Zeroizing;
 
 /// The values are wiped from memory when the form is dropped.
 #[derive(Default, Deserialize)]
 #[serde(from = "Vec<(String, String)>")]
-pub struct Form(Vec<(String, Zeroizing<String>)>);
+pub struct FormData(Vec<(String, Zeroizing<String>)>);
 
-impl Serialize for Form {
+impl Serialize for FormData {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_seq(self.0.iter().map(|(name, value)| (name, value.as_str())))
     }
 }
 
-impl From<Vec<(String, String)>> for Form {
+impl From<Vec<(String, String)>> for FormData {
     fn from(fields: Vec<(String, String)>) -> Self {
         Self(fields.into_iter().map(|(name, value)| (name, Zeroizing::new(value))).collect())
     }
 }
 
-impl Form {
+impl FormData {
     /// Decodes `application/x-www-form-urlencoded` (WHATWG URL, 5.1). It refuses invalid UTF-8 and broken escapes, which the standard
     /// would replace.
-    pub fn parse(bytes: &[u8]) -> Result<Self, Failure> {
+    pub fn parse(bytes: &[u8]) -> Result<Self, AppError> {
         let mut fields = Vec::new();
         for pair in bytes.split(|byte| *byte == b'&').filter(|pair| !pair.is_empty()) {
             let split = pair.iter().position(|byte| *byte == b'=').unwrap_or(pair.len());
@@ -56,17 +56,17 @@ impl Form {
     }
 
     /// A password, or the message about the field.
-    pub fn password(&self, name: &str) -> Result<Password, Key> {
+    pub fn password(&self, name: &str) -> Result<Password, MessageKey> {
         Password::parse(self.text(name).unwrap_or("").to_owned()).map_err(field_message)
     }
 
     /// An answer, or the message about the field.
-    pub fn answer(&self, name: &str) -> Result<Answer, Key> {
-        Answer::parse(self.text(name).unwrap_or("").to_owned()).map_err(field_message)
+    pub fn answer(&self, name: &str) -> Result<SecurityAnswer, MessageKey> {
+        SecurityAnswer::parse(self.text(name).unwrap_or("").to_owned()).map_err(field_message)
     }
 }
 
-fn field_message(error: SecretError) -> Key {
+fn field_message(error: SecretError) -> MessageKey {
     match error {
         SecretError::Empty => text::FIELD_EMPTY,
         SecretError::TooLong { .. } => text::FIELD_TOO_LONG,
@@ -74,7 +74,7 @@ fn field_message(error: SecretError) -> Key {
     }
 }
 
-fn decode(encoded: &[u8]) -> Result<Zeroizing<String>, Failure> {
+fn decode(encoded: &[u8]) -> Result<Zeroizing<String>, AppError> {
     let mut out = Zeroizing::new(Vec::with_capacity(encoded.len()));
     let mut rest = encoded.iter();
     while let Some(byte) = rest.next() {
@@ -85,12 +85,12 @@ fn decode(encoded: &[u8]) -> Result<Zeroizing<String>, Failure> {
                 digit()
                     .zip(digit())
                     .and_then(|(high, low)| u8::try_from(high * 16 + low).ok())
-                    .ok_or_else(|| Failure::bad_input(Key("bad-escape")))?
+                    .ok_or_else(|| AppError::bad_input(MessageKey("bad-escape")))?
             }
             plain => *plain,
         });
     }
     std::str::from_utf8(&out)
         .map(|text| Zeroizing::new(text.to_owned()))
-        .map_err(|_| Failure::bad_input(Key("bad-utf8")))
+        .map_err(|_| AppError::bad_input(MessageKey("bad-utf8")))
 }

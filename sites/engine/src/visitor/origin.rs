@@ -6,7 +6,7 @@ use std::net::IpAddr;
 
 /// The address of a visitor: as this node saw it, or as a perimeter node or a program reported it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Origin {
+pub struct VisitorOrigin {
     pub address: IpAddr,
     pub by_way_of: Option<Intermediary>,
 }
@@ -29,13 +29,13 @@ impl fmt::Display for Intermediary {
     }
 }
 
-impl From<IpAddr> for Origin {
+impl From<IpAddr> for VisitorOrigin {
     fn from(address: IpAddr) -> Self {
         Self { address, by_way_of: None }
     }
 }
 
-impl fmt::Display for Origin {
+impl fmt::Display for VisitorOrigin {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.by_way_of {
             None => self.address.fmt(f),

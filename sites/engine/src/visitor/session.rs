@@ -1,22 +1,22 @@
 //! The cookies of a browser: its random id, and sealed values that are bound to this id. Any node can open them, so any node can
-//! serve any step. Values that are too long for a cookie are [`stored`].
+//! serve any step. Values that are too long for a cookie are [`store`].
 //!
 //! Invariants: a sealed value opens only with the browser id for which it was sealed, and only before it expires; the size of a value
 //! that a stranger gets does not depend on the user.
 
 mod staff;
-pub mod stored;
+pub mod store;
 
-pub use staff::{GroupMark, OperatorSession, STAFF_SESSION, SignInMethod, SignInProof, Staff};
+pub use staff::{GroupHash, OperatorSession, STAFF_SESSION_TTL, SignInMethod, SignInProof, StaffSession};
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use passquorum_domain::ports::{Entropy, VaultError};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -24,9 +24,9 @@ use uuid::Uuid;
 use zeroize::Zeroizing;
 
 /// The maximum length of a value before encryption. Sealed and in base64 it stays below the 4,096 bytes that browsers accept.
-pub const MAX_CLEAR: usize = 3_020;
+pub const MAX_PLAINTEXT_LEN: usize = 3_020;
 /// The maximum length of the part of a value that depends on the user.
-pub const MAX_HIDDEN: usize = 620;
+pub const MAX_HIDDEN_LEN: usize = 620;
 
 /// A browser's random id.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -53,7 +53,7 @@ impl BrowserId {
     }
 
     fn derive(ports: &Ports, data: &[u8]) -> Result<Self, VaultError> {
-        let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Session, data)?;
+        let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Session, data)?;
         let mut id = [0; 16];
         id.iter_mut().zip(hash).for_each(|(byte, from)| *byte = from);
         Ok(Self(id))
@@ -86,15 +86,15 @@ pub enum SealedCookie {
     /// A sign-in of staff that waits for a factor.
     SignIn,
     /// The caller whom an operator has verified.
-    Verified,
+    VerifiedCaller,
     /// The user whose answers an operator saw, until the operator decides whether the caller knows them.
-    Shown,
+    RevealedAnswers,
     /// Where an operator stands in verifying a caller by a method. Never a cookie.
-    Asking,
+    CallerDialogue,
     /// A secret that an administrator typed, which a form carries on. Never a cookie.
-    Typed,
+    FormInput,
     /// A user whom a search found. Never a cookie.
-    Found,
+    SearchResult,
     /// An operator who is signed in through a program. Never a cookie.
     Operator,
     /// The browser that has used the link of the set-up.
@@ -109,11 +109,11 @@ impl SealedCookie {
             Self::Admin => "__Host-pq-admin",
             Self::Helpdesk => "__Host-pq-helpdesk",
             Self::SignIn => "__Host-pq-sign-in",
-            Self::Verified => "__Host-pq-verified",
-            Self::Shown => "__Host-pq-shown",
-            Self::Asking => "__Host-pq-asking",
-            Self::Typed => "__Host-pq-typed",
-            Self::Found => "__Host-pq-found",
+            Self::VerifiedCaller => "__Host-pq-verified",
+            Self::RevealedAnswers => "__Host-pq-shown",
+            Self::CallerDialogue => "__Host-pq-asking",
+            Self::FormInput => "__Host-pq-typed",
+            Self::SearchResult => "__Host-pq-found",
             Self::Operator => "__Host-pq-operator",
             Self::Setup => "__Host-pq-setup",
         }
@@ -124,9 +124,14 @@ impl SealedCookie {
     pub(crate) fn padded(self) -> usize {
         match self {
             Self::Progress => 1_280,
-            Self::Typed | Self::Operator => 2_800,
-            Self::Asking | Self::Found => 1_100,
-            Self::Admin | Self::Helpdesk | Self::SignIn | Self::Verified | Self::Shown | Self::Setup => 0,
+            Self::FormInput | Self::Operator => 2_800,
+            Self::CallerDialogue | Self::SearchResult => 1_100,
+            Self::Admin
+            | Self::Helpdesk
+            | Self::SignIn
+            | Self::VerifiedCaller
+            | Self::RevealedAnswers
+            | Self::Setup => 0,
         }
     }
 
@@ -141,7 +146,7 @@ impl SealedCookie {
         browser: BrowserId,
         expires: Timestamp,
         value: &T,
-    ) -> Result<String, Failure> {
+    ) -> Result<String, AppError> {
         self.seal_padded(ports, browser, &(expires, value), self.padded())
     }
 
@@ -153,7 +158,7 @@ impl SealedCookie {
         expires: Timestamp,
         value: &impl Serialize,
         hidden: &impl Serialize,
-    ) -> Result<String, Failure> {
+    ) -> Result<String, AppError> {
         let length = length_hiding(&(expires, value), hidden)?.max(self.padded());
         self.seal_padded(ports, browser, &(expires, value), length)
     }
@@ -164,13 +169,13 @@ impl SealedCookie {
         browser: BrowserId,
         value: &impl Serialize,
         length: usize,
-    ) -> Result<String, Failure> {
-        let mut clear = serde_json::to_vec(value).map_err(Failure::internal)?;
+    ) -> Result<String, AppError> {
+        let mut clear = serde_json::to_vec(value).map_err(AppError::internal)?;
         clear.resize(length.max(clear.len()), b' ');
-        if clear.len() > MAX_CLEAR {
-            return Err(Failure::internal("a session value is larger than a cookie can hold"));
+        if clear.len() > MAX_PLAINTEXT_LEN {
+            return Err(AppError::internal("a session value is larger than a cookie can hold"));
         }
-        let Sealed(sealed) = ports.vault.seal(Purpose::Session, &self.context(browser), &clear)?;
+        let Sealed(sealed) = ports.vault.seal(KeyPurpose::Session, &self.context(browser), &clear)?;
         Ok(URL_SAFE_NO_PAD.encode(sealed.as_bytes()))
     }
 
@@ -190,28 +195,28 @@ impl SealedCookie {
     }
 
     fn unseal(self, ports: &Ports, browser: BrowserId, held: &str) -> Option<Zeroizing<Vec<u8>>> {
-        ports.vault.open(Purpose::Session, &self.context(browser), &sealed(held)?).ok()
+        ports.vault.open(KeyPurpose::Session, &self.context(browser), &sealed(held)?).ok()
     }
 }
 
 /// The length of a value in JSON, if its `hidden` part were as long as it can be.
-pub(crate) fn length_hiding(value: &impl Serialize, hidden: &impl Serialize) -> Result<usize, Failure> {
-    let whole = serde_json::to_vec(value).map_err(Failure::internal)?.len();
-    let hidden = serde_json::to_vec(hidden).map_err(Failure::internal)?.len();
-    Ok(whole.saturating_sub(hidden).saturating_add(MAX_HIDDEN))
+pub(crate) fn length_hiding(value: &impl Serialize, hidden: &impl Serialize) -> Result<usize, AppError> {
+    let whole = serde_json::to_vec(value).map_err(AppError::internal)?.len();
+    let hidden = serde_json::to_vec(hidden).map_err(AppError::internal)?.len();
+    Ok(whole.saturating_sub(hidden).saturating_add(MAX_HIDDEN_LEN))
 }
 
 /// The sealed progress of a run, which only nodes with the realm key can open.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct KeptRun(pub String);
+pub struct SealedRun(pub String);
 
-impl KeptRun {
+impl SealedRun {
     /// The maximum size of a cookie.
-    const MAX: usize = 4096;
+    const MAX_LEN: usize = 4096;
 
     /// Whether it has the form of a sealed value and fits into a cookie.
     pub fn is_whole(&self) -> bool {
-        self.0.len() <= Self::MAX && sealed(&self.0).is_some()
+        self.0.len() <= Self::MAX_LEN && sealed(&self.0).is_some()
     }
 }
 

@@ -1,12 +1,12 @@
 //! The page of a step as texts, fields and buttons in one language. Sites draw it and programs read it without knowing the activity.
 
 use crate::locale::Texts;
-use crate::visitor::Form;
-use passquorum_rules::requirement::Requirement;
+use crate::visitor::FormData;
+use passquorum_rules::requirement::PasswordRequirement;
 use serde::{Deserialize, Serialize};
 
 /// The fixed field from which the page tells the browser which passkeys the user still has.
-pub const ACCEPTED_PASSKEYS: &str = "accepted-passkeys";
+pub const ACCEPTED_PASSKEYS_FIELD: &str = "accepted-passkeys";
 
 #[derive(Debug, Serialize, Deserialize)]
 pub struct StepForm {
@@ -14,11 +14,11 @@ pub struct StepForm {
     pub kind: String,
     pub title: String,
     pub text: Vec<Paragraph>,
-    pub groups: Vec<Group>,
+    pub groups: Vec<StepFieldGroup>,
     /// Further paragraphs below the fields.
     pub notes: Vec<Paragraph>,
     /// The first one submits the fields.
-    pub buttons: Vec<Button>,
+    pub buttons: Vec<StepButton>,
 }
 
 impl StepForm {
@@ -27,7 +27,7 @@ impl StepForm {
 
     /// A form with this heading and the button *Continue*.
     pub fn new(kind: &str, title: String, texts: &Texts) -> Self {
-        let buttons = vec![Button::new("", texts.text("continue"))];
+        let buttons = vec![StepButton::new("", texts.text("continue"))];
         let text = Vec::new();
         let groups = Vec::new();
         let notes = Vec::new();
@@ -45,22 +45,22 @@ impl StepForm {
     }
 
     /// Adds fields without a heading.
-    pub fn asking(mut self, fields: impl IntoIterator<Item = Field>) -> Self {
-        self.groups.push(Group { legend: None, fields: fields.into_iter().collect() });
+    pub fn asking(mut self, fields: impl IntoIterator<Item = StepField>) -> Self {
+        self.groups.push(StepFieldGroup { legend: None, fields: fields.into_iter().collect() });
         self
     }
 
     /// Replaces the button *Continue*.
-    pub fn ending_with(self, buttons: impl IntoIterator<Item = Button>) -> Self {
+    pub fn ending_with(self, buttons: impl IntoIterator<Item = StepButton>) -> Self {
         Self { buttons: buttons.into_iter().collect(), ..self }
     }
 
-    pub fn fields(&self) -> impl Iterator<Item = &Field> {
+    pub fn fields(&self) -> impl Iterator<Item = &StepField> {
         self.groups.iter().flat_map(|group| &group.fields)
     }
 
     /// Puts what the user entered before into the fields that hold no secret.
-    pub fn filled_from(mut self, entered: Option<&Form>) -> Self {
+    pub fn filled_from(mut self, entered: Option<&FormData>) -> Self {
         let fields = self.groups.iter_mut().flat_map(|group| &mut group.fields);
         for field in fields.filter(|field| matches!(field.takes, InputKind::Text { .. }) && !field.is_secret)
         {
@@ -75,7 +75,7 @@ impl StepForm {
     pub fn has_factor_script(&self) -> bool {
         self.fields().any(|field| {
             matches!(field.takes, InputKind::Passkey { .. } | InputKind::Wait { .. })
-                || field.name == ACCEPTED_PASSKEYS
+                || field.name == ACCEPTED_PASSKEYS_FIELD
         })
     }
 
@@ -131,9 +131,9 @@ impl From<String> for Paragraph {
 
 /// Fields that belong together.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct Group {
+pub struct StepFieldGroup {
     pub legend: Option<Legend>,
-    pub fields: Vec<Field>,
+    pub fields: Vec<StepField>,
 }
 
 /// The heading of a group.
@@ -154,7 +154,7 @@ impl Legend {
 }
 
 #[derive(Debug, Serialize, Deserialize)]
-pub struct Field {
+pub struct StepField {
     pub name: String,
     pub label: String,
     pub takes: InputKind,
@@ -172,12 +172,12 @@ pub struct Field {
 #[derive(Debug, Serialize, Deserialize)]
 pub enum InputKind {
     Text {
-        typing: Typing,
+        typing: TextInputKind,
         min_length: Option<u32>,
         max_length: Option<u32>,
     },
     Choice {
-        options: Vec<Choice>,
+        options: Vec<StepChoice>,
         /// Whether the page shows all options at once.
         is_open: bool,
     },
@@ -218,7 +218,7 @@ pub enum InputKind {
 
 /// The kind of text, so that a browser offers the right keyboard and completion.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Typing {
+pub enum TextInputKind {
     Words,
     /// Text that the page hides.
     Secret,
@@ -235,7 +235,7 @@ pub enum Typing {
 }
 
 #[derive(Debug, Serialize, Deserialize)]
-pub struct Choice {
+pub struct StepChoice {
     pub value: String,
     pub label: String,
 }
@@ -245,7 +245,7 @@ pub struct Choice {
 pub struct RuleText {
     pub text: String,
     /// What a browser must find met to tick the line. None if only the node can tell.
-    pub check: Option<Vec<Requirement>>,
+    pub check: Option<Vec<PasswordRequirement>>,
 }
 
 impl RuleText {
@@ -256,7 +256,7 @@ impl RuleText {
     }
 }
 
-impl Field {
+impl StepField {
     pub fn new(name: impl Into<String>, label: String, takes: InputKind) -> Self {
         Self {
             name: name.into(),
@@ -270,8 +270,10 @@ impl Field {
         }
     }
 
-    pub fn typed(name: impl Into<String>, label: String, typing: Typing) -> Self {
-        use Typing::{Answer, Code, MailAddress, NewPassword, Number, Passcode, Password, Secret, Words};
+    pub fn typed(name: impl Into<String>, label: String, typing: TextInputKind) -> Self {
+        use TextInputKind::{
+            Answer, Code, MailAddress, NewPassword, Number, Passcode, Password, Secret, Words,
+        };
         let is_secret = match typing {
             Secret | Answer | Password | NewPassword | Code | Passcode => true,
             Words | MailAddress | Number => false,
@@ -299,13 +301,13 @@ impl Field {
 }
 
 #[derive(Debug, Serialize, Deserialize)]
-pub struct Button {
+pub struct StepButton {
     /// The field that the button sends with the form. Empty for none.
     pub name: String,
     pub label: String,
 }
 
-impl Button {
+impl StepButton {
     pub fn new(name: &str, label: String) -> Self {
         Self { name: name.to_owned(), label }
     }

@@ -4,14 +4,14 @@ use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 
 pub(super) const INTEGER: u8 = 0x02;
-pub(super) const BITS: u8 = 0x03;
-pub(super) const OCTETS: u8 = 0x04;
+pub(super) const BIT_STRING: u8 = 0x03;
+pub(super) const OCTET_STRING: u8 = 0x04;
 pub(super) const OID: u8 = 0x06;
-pub(super) const TIME: u8 = 0x18;
-pub(super) const STRING: u8 = 0x1b;
+pub(super) const GENERALIZED_TIME: u8 = 0x18;
+pub(super) const GENERAL_STRING: u8 = 0x1b;
 pub(super) const SEQUENCE: u8 = 0x30;
-pub(super) const APPLICATION: u8 = 0x60;
-pub(super) const CONTEXT: u8 = 0xa0;
+pub(super) const APPLICATION_CLASS: u8 = 0x60;
+pub(super) const CONTEXT_CLASS: u8 = 0xa0;
 
 /// Splits the first value off: its tag, its content and what follows.
 pub(super) fn split(bytes: &[u8]) -> Option<(u8, &[u8], &[u8])> {
@@ -35,16 +35,16 @@ pub(super) fn content(bytes: &[u8], tag: u8) -> Option<&[u8]> {
 
 /// A sequence of numbered fields.
 #[derive(Clone, Copy)]
-pub(super) struct Fields<'a>(&'a [u8]);
+pub(super) struct DerFields<'a>(&'a [u8]);
 
-impl<'a> Fields<'a> {
+impl<'a> DerFields<'a> {
     pub(super) fn of(bytes: &'a [u8]) -> Option<Self> {
         content(bytes, SEQUENCE).map(Self)
     }
 
     /// The fields of the message with this application number.
     pub(super) fn of_message(bytes: &'a [u8], number: u8) -> Option<Self> {
-        Self::of(content(bytes, APPLICATION | number)?)
+        Self::of(content(bytes, APPLICATION_CLASS | number)?)
     }
 
     /// The whole value in a field.
@@ -52,7 +52,7 @@ impl<'a> Fields<'a> {
         let mut rest = self.0;
         loop {
             let (tag, content, after) = split(rest)?;
-            if tag == CONTEXT | number {
+            if tag == CONTEXT_CLASS | number {
                 return Some(content);
             }
             rest = after;
@@ -68,12 +68,12 @@ impl<'a> Fields<'a> {
     }
 
     pub(super) fn text(self, number: u8) -> Option<&'a str> {
-        str::from_utf8(self.content(number, STRING)?).ok()
+        str::from_utf8(self.content(number, GENERAL_STRING)?).ok()
     }
 
     /// A time such as `20240229120000Z`. Times before 1970 are refused.
     pub(super) fn time(self, number: u8) -> Option<Timestamp> {
-        let digits = self.content(number, TIME)?.strip_suffix(b"Z")?;
+        let digits = self.content(number, GENERALIZED_TIME)?.strip_suffix(b"Z")?;
         if digits.len() != 14 || !digits.iter().all(u8::is_ascii_digit) {
             return None;
         }

@@ -3,7 +3,7 @@
 //! A client can ask the domain to put data of its own into a ticket. So a PAC counts only with the signature that the domain has made
 //! with the service's key.
 
-use super::der::{self, Fields, INTEGER, OCTETS, SEQUENCE};
+use super::der::{self, DerFields, INTEGER, OCTET_STRING, SEQUENCE};
 use picky_krb::crypto::ChecksumSuite;
 use std::ops::Range;
 use subtle::ConstantTimeEq as _;
@@ -17,15 +17,15 @@ pub(super) const LOGON_INFO: u32 = 1;
 pub(super) const SERVER_SIGNATURE: u32 = 6;
 pub(super) const KDC_SIGNATURE: u32 = 7;
 /// KERB_NON_KERB_CKSUM_SALT.
-pub(super) const FOR_SIGNATURE: i32 = 17;
+pub(super) const KEY_USAGE_SIGNATURE: i32 = 17;
 
 /// Places in the logon information (MS-PAC 2.5), after the 20 bytes with which NDR begins it.
-pub(super) const USER_ID: usize = 20 + 100;
-pub(super) const DOMAIN_ID: usize = 20 + 152;
-pub(super) const FIXED_END: usize = 20 + 216;
+pub(super) const USER_ID_OFFSET: usize = 20 + 100;
+pub(super) const DOMAIN_ID_OFFSET: usize = 20 + 152;
+pub(super) const FIXED_PART_LEN: usize = 20 + 216;
 /// The pointers before that to the domain's SID, each with the size of an element of its array and the size of that array's head. A
 /// string's head has three numbers, of which the last is its length.
-const EARLIER: [(usize, usize, usize); 9] = [
+const PRECEDING_POINTERS: [(usize, usize, usize); 9] = [
     (72, 2, 12),
     (80, 2, 12),
     (88, 2, 12),
@@ -59,7 +59,7 @@ impl<'a> Pac<'a> {
             for kind in [SERVER_SIGNATURE, KDC_SIGNATURE] {
                 signed.get_mut(self.buffer(kind)?)?.get_mut(4..)?.fill(0);
             }
-            let expected = suite.hasher().checksum(key, FOR_SIGNATURE, &signed).ok()?;
+            let expected = suite.hasher().checksum(key, KEY_USAGE_SIGNATURE, &signed).ok()?;
             Some(bool::from(signature.get(4..4 + expected.len())?.ct_eq(&expected)))
         };
         verify() == Some(true)
@@ -68,8 +68,8 @@ impl<'a> Pac<'a> {
     /// The SID of the user, such as `S-1-5-21-1-2-3-1104`.
     pub(super) fn sid(&self) -> Option<String> {
         let info = self.0.get(self.buffer(LOGON_INFO)?)?;
-        let mut rest = info.get(FIXED_END..)?;
-        for (pointer, element, head) in EARLIER {
+        let mut rest = info.get(FIXED_PART_LEN..)?;
+        for (pointer, element, head) in PRECEDING_POINTERS {
             if number(info, pointer)? != 0 {
                 let count = usize::try_from(number(rest, head - 4)?).ok()?;
                 rest =
@@ -80,7 +80,8 @@ impl<'a> Pac<'a> {
         let ([_, _, _, _, 1, count @ 1..=14, 0, 0, 0, 0, 0, 5], parts) = rest.split_first_chunk()? else {
             return None;
         };
-        let user = number(info, USER_ID).filter(|id| *id != 0 && number(info, DOMAIN_ID) != Some(0));
+        let user =
+            number(info, USER_ID_OFFSET).filter(|id| *id != 0 && number(info, DOMAIN_ID_OFFSET) != Some(0));
         let parts = (0..usize::from(*count)).map(|place| number(parts, place * 4)).chain([user]);
         parts
             .map(|part| Some(format!("-{}", part?)))
@@ -102,12 +103,12 @@ impl<'a> Pac<'a> {
 fn elements<'a>(list: &'a [u8], kind: &'static [u8]) -> impl Iterator<Item = &'a [u8]> {
     let mut rest = der::content(list, SEQUENCE).unwrap_or_default();
     let each = std::iter::from_fn(move || {
-        let element = Fields::of(rest)?;
+        let element = DerFields::of(rest)?;
         rest = der::split(rest)?.2;
         Some(element)
     });
     each.filter(move |element| element.content(0, INTEGER) == Some(kind))
-        .filter_map(|element| element.content(1, OCTETS))
+        .filter_map(|element| element.content(1, OCTET_STRING))
 }
 
 fn number(bytes: &[u8], at: usize) -> Option<u32> {

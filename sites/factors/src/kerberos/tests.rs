@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 /// 2026-09-21 14:13:20 UTC.
 const NOW: Timestamp = Timestamp(1_790_000_000_000);
-const GOOD: Forged<'static> = Forged {
+const GOOD: FakeKerberosRequest<'static> = FakeKerberosRequest {
     service_realm: "EXAMPLE.COM",
     salt: "EXAMPLE.COMsvc",
     password: "Svc-Secret",
@@ -25,17 +25,17 @@ const GOOD: Forged<'static> = Forged {
 fn accept(token: &[u8]) -> Result<KerberosPrincipal, KerberosError> {
     let names = ["svc", "service", "HTTP/pw.example.com"].map(str::to_owned);
     KerberosRequest::parse(token)?
-        .accept(&Service { realm: "example.com", names: &names, password: b"Svc-Secret" }, NOW)
+        .accept(&KerberosService { realm: "example.com", names: &names, password: b"Svc-Secret" }, NOW)
 }
 
 #[test]
 fn a_request_is_accepted_in_each_wrapping_with_each_aes_and_each_salt() {
     let tokens = [
         GOOD.negotiated(),
-        Forged { salt: "EXAMPLE.COMHTTPpw.example.com", ..GOOD }.bare(),
-        Forged { user: "root@example.com", sender: "root@example.com", ..GOOD }.bare(),
-        Forged { cipher: 17, sent: "20260921141820Z", ..GOOD }.wrapped(),
-        Forged { salt: "EXAMPLE.COMservice", sent: "20260921140820Z", ..GOOD }.bare(),
+        FakeKerberosRequest { salt: "EXAMPLE.COMHTTPpw.example.com", ..GOOD }.bare(),
+        FakeKerberosRequest { user: "root@example.com", sender: "root@example.com", ..GOOD }.bare(),
+        FakeKerberosRequest { cipher: 17, sent: "20260921141820Z", ..GOOD }.wrapped(),
+        FakeKerberosRequest { salt: "EXAMPLE.COMservice", sent: "20260921140820Z", ..GOOD }.bare(),
     ];
     for token in tokens {
         assert_eq!(accept(&token.unwrap()).unwrap().sid, "S-1-5-21-1-2-3-1104");
@@ -46,20 +46,20 @@ fn a_request_is_accepted_in_each_wrapping_with_each_aes_and_each_salt() {
 fn each_fault_of_a_request_has_its_own_cause() {
     use KerberosError::*;
     for (forged, cause) in [
-        (Forged { cipher: 23, ..GOOD }, NotAes),
-        (Forged { password: "Another", ..GOOD }, WrongKey),
-        (Forged { realm: "PARTNER.COM", ..GOOD }, ForeignUser),
-        (Forged { flags: 0x41, ..GOOD }, OutOfDate),
-        (Forged { start: "20260921141821Z", ..GOOD }, OutOfDate),
-        (Forged { end: "20260921140819Z", ..GOOD }, OutOfDate),
-        (Forged { end: "2026", ..GOOD }, Malformed),
-        (Forged { sender: "root", ..GOOD }, WrongAuthenticator),
-        (Forged { sent: "20260921141821Z", ..GOOD }, ClockSkew),
-        (Forged { sent: "20260921140819Z", ..GOOD }, ClockSkew),
-        (Forged { rids: &[], ..GOOD }, NoPac),
-        (Forged { rids: &[0], ..GOOD }, NoPac),
-        (Forged { rids: &[500, 1104], ..GOOD }, NoPac),
-        (Forged { is_pac_forged: true, ..GOOD }, UnsignedPac),
+        (FakeKerberosRequest { cipher: 23, ..GOOD }, NotAes),
+        (FakeKerberosRequest { password: "Another", ..GOOD }, WrongKey),
+        (FakeKerberosRequest { realm: "PARTNER.COM", ..GOOD }, ForeignUser),
+        (FakeKerberosRequest { flags: 0x41, ..GOOD }, OutOfDate),
+        (FakeKerberosRequest { start: "20260921141821Z", ..GOOD }, OutOfDate),
+        (FakeKerberosRequest { end: "20260921140819Z", ..GOOD }, OutOfDate),
+        (FakeKerberosRequest { end: "2026", ..GOOD }, Malformed),
+        (FakeKerberosRequest { sender: "root", ..GOOD }, WrongAuthenticator),
+        (FakeKerberosRequest { sent: "20260921141821Z", ..GOOD }, ClockSkew),
+        (FakeKerberosRequest { sent: "20260921140819Z", ..GOOD }, ClockSkew),
+        (FakeKerberosRequest { rids: &[], ..GOOD }, NoPac),
+        (FakeKerberosRequest { rids: &[0], ..GOOD }, NoPac),
+        (FakeKerberosRequest { rids: &[500, 1104], ..GOOD }, NoPac),
+        (FakeKerberosRequest { is_pac_forged: true, ..GOOD }, UnsignedPac),
     ] {
         assert_eq!(accept(&forged.negotiated().unwrap()), Err(cause), "{forged:?}");
     }
@@ -75,9 +75,9 @@ fn times_are_read_across_leap_days() {
         ("21000301000000Z", Some(4_107_542_400)),
         ("19691231235959Z", None),
     ] {
-        let bytes = [&[SEQUENCE, 19, CONTEXT, 17, der::TIME, 15], text.as_bytes()].concat();
+        let bytes = [&[SEQUENCE, 19, CONTEXT_CLASS, 17, der::GENERALIZED_TIME, 15], text.as_bytes()].concat();
         assert_eq!(
-            Fields::of(&bytes).unwrap().time(0),
+            DerFields::of(&bytes).unwrap().time(0),
             seconds.map(|seconds: u64| Timestamp(seconds * 1_000))
         );
     }
@@ -86,15 +86,15 @@ fn times_are_read_across_leap_days() {
 #[test]
 fn the_cipher_refuses_text_of_every_short_length() {
     for length in 0..100 {
-        let encrypted = Encrypted { kind: &[18], bytes: &vec![1; length] };
-        assert_eq!(encrypted.open(&CipherSuite::Aes256CtsHmacSha196, &[2; 32], FOR_TICKET), None);
+        let encrypted = EncryptedData { kind: &[18], bytes: &vec![1; length] };
+        assert_eq!(encrypted.open(&CipherSuite::Aes256CtsHmacSha196, &[2; 32], KEY_USAGE_TICKET), None);
     }
 }
 
 proptest! {
     #[test]
     fn no_input_makes_a_parser_panic(bytes in prop::collection::vec(any::<u8>(), 0..200)) {
-        prop_assert!(KerberosRequest::parse(&bytes).is_err() && Ticket::read(&bytes).is_none());
+        prop_assert!(KerberosRequest::parse(&bytes).is_err() && DecryptedTicket::read(&bytes).is_none());
     }
 }
 

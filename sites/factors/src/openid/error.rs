@@ -1,18 +1,18 @@
 //! Why a sign-in at an issuer proves nothing, in words for the log and the audit. They hold no code, token or secret.
 
-use super::{CLOCK_TOLERANCE, FRESH};
+use super::{MAX_AUTH_AGE, MAX_CLOCK_SKEW};
 use passquorum_domain::ports::ServiceError;
 use std::fmt;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Endpoint {
+pub enum IssuerEndpoint {
     Discovery,
     Token,
     Keys,
     UserInfo,
 }
 
-impl fmt::Display for Endpoint {
+impl fmt::Display for IssuerEndpoint {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Self::Discovery => "the issuer's discovery document",
@@ -26,17 +26,17 @@ impl fmt::Display for Endpoint {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum OpenIdError {
     #[error("{0}: {1}")]
-    Away(Endpoint, ServiceError),
+    Unreachable(IssuerEndpoint, ServiceError),
     #[error("{0}: the answer has the HTTP status {1}")]
-    Status(Endpoint, u16),
+    Status(IssuerEndpoint, u16),
     #[error("{0}: the answer cannot be read: {1}")]
-    Unreadable(Endpoint, String),
+    Unreadable(IssuerEndpoint, String),
     #[error(
         "the answer names another issuer, {0}; the setting `url` must be exactly the issuer's identifier"
     )]
-    OtherIssuer(String),
+    IssuerMismatch(String),
     #[error("the return lacks the parameter `iss`, which this issuer always sends")]
-    UnnamedIssuer,
+    MissingIssuer,
     #[error("the issuer's discovery document names an endpoint without TLS")]
     NoTls,
     #[error("the return does not belong to this sign-in: its state differs, or it has no code")]
@@ -63,12 +63,12 @@ pub enum OpenIdError {
     Expired(u64),
     #[error(
         "the clocks of the issuer and this node differ by {0} seconds, and {most} are allowed; set both clocks",
-        most = CLOCK_TOLERANCE.0 / 1000
+        most = MAX_CLOCK_SKEW.0 / 1000
     )]
-    Clocks(u64),
+    ClockSkew(u64),
     #[error(
         "the user's sign-in at the issuer is {0} seconds old, and {most} are allowed; the issuer must obey `prompt=login`",
-        most = FRESH.0 / 1000
+        most = MAX_AUTH_AGE.0 / 1000
     )]
     NotFresh(u64),
     #[error(
@@ -78,11 +78,11 @@ pub enum OpenIdError {
     #[error(
         "the ID token has none of the required values in {0}, but {1}; let the issuer demand a stronger sign-in for this client"
     )]
-    NotAssured(&'static str, String),
+    InsufficientAssurance(&'static str, String),
     #[error("the issuer has not verified the claim {0}")]
     Unverified(String),
     #[error("the issuer's userinfo endpoint describes another user than the ID token")]
-    OtherSubject,
+    SubjectMismatch,
     #[error(
         "the user has too many groups for an ID token; let the issuer send application roles, or only the groups that are assigned to this application"
     )]
@@ -90,7 +90,7 @@ pub enum OpenIdError {
 }
 
 impl OpenIdError {
-    pub(super) fn unreadable(at: Endpoint, cause: impl fmt::Display) -> Self {
+    pub(super) fn unreadable(at: IssuerEndpoint, cause: impl fmt::Display) -> Self {
         Self::Unreadable(at, quoted(&cause.to_string()))
     }
 }

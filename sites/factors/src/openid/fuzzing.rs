@@ -2,13 +2,13 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
-use super::{Claims, Flow, IdToken, Return, returning_to};
-use passquorum_domain::config::factors::Issuer;
+use super::{AuthorizationFlow, AuthorizationResponse, IdToken, IdTokenClaims, returning_to};
+use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::types::time::Timestamp;
 use serde_json::json;
 use std::sync::LazyLock;
 
-static ISSUER: LazyLock<Issuer> = LazyLock::new(|| {
+static ISSUER: LazyLock<OidcIssuer> = LazyLock::new(|| {
     let issuer = json!({
         "name": "i", "label": "i", "url": "https://i.example", "client": "c",
         "claim": "email", "attribute": "mail", "groups_claim": "groups",
@@ -18,27 +18,29 @@ static ISSUER: LazyLock<Issuer> = LazyLock::new(|| {
 
 /// Reads the text as the claims of a token with a right signature, and as the URL of a browser's return.
 pub(crate) fn claims_and_return(text: &str) {
-    let flow = Flow::fresh([0; 32]);
-    if let (Ok(mut claims), Ok(more)) = (Claims::parse(text.as_bytes()), Claims::parse(text.as_bytes())) {
+    let flow = AuthorizationFlow::fresh([0; 32]);
+    if let (Ok(mut claims), Ok(more)) =
+        (IdTokenClaims::parse(text.as_bytes()), IdTokenClaims::parse(text.as_bytes()))
+    {
         let age = claims.check(&ISSUER, &flow, Timestamp(1_000_000)).ok().flatten();
         drop((claims.add(more), claims.identity(&ISSUER, age, IdToken(String::new()))));
     }
-    let returned = Return::parse(text);
+    let returned = AuthorizationResponse::parse(text);
     drop((returned.note(), flow.accept(returned)));
     let link = format!("https://i.example/?a=b&redirect_uri=x&state={}", "s".repeat(43));
     let back = returning_to(&link, "https://a.example/", text).expect("it is the link of a flow");
-    assert_eq!(Return::parse(&back).note().as_deref(), Some(text));
+    assert_eq!(AuthorizationResponse::parse(&back).note().as_deref(), Some(text));
 }
 
 /// Claims that pass every check.
 #[cfg(test)]
 pub(crate) fn right_claims() -> Vec<u8> {
-    let flow = Flow::fresh([0; 32]);
+    let flow = AuthorizationFlow::fresh([0; 32]);
     let claims = json!({
         "iss": ISSUER.url.as_str(), "sub": "a", "aud": ["c"], "nonce": flow.nonce(), "iat": 1000, "exp": 1060,
         "auth_time": 990, "email": "a@b.example", "email_verified": true, "groups": ["g"],
     });
     let bytes = claims.to_string().into_bytes();
-    Claims::parse(&bytes).unwrap().check(&ISSUER, &flow, Timestamp(1_000_000)).unwrap();
+    IdTokenClaims::parse(&bytes).unwrap().check(&ISSUER, &flow, Timestamp(1_000_000)).unwrap();
     bytes
 }

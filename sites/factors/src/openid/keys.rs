@@ -16,26 +16,26 @@ const MAX_KEYS: usize = 16;
 
 /// The keys stay JSON, since a set may hold kinds that this client does not know.
 #[derive(Deserialize)]
-pub(crate) struct KeySet {
+pub(crate) struct JwkSet {
     keys: Vec<Value>,
 }
 
 #[derive(Deserialize)]
-struct Header {
+struct JwsHeader {
     alg: String,
     kid: Option<String>,
     crit: Option<Value>,
 }
 
 #[derive(Clone, Copy)]
-enum Algorithm {
+enum JwsAlgorithm {
     Rs256,
     Ps256,
     Es256,
     EdDsa,
 }
 
-impl KeySet {
+impl JwkSet {
     /// The payload of a token that one of these keys has signed.
     pub(crate) fn open(&self, token: &str) -> Result<Vec<u8>, OpenIdError> {
         let (signed, signature) = token.rsplit_once('.').ok_or(OpenIdError::Malformed)?;
@@ -44,21 +44,21 @@ impl KeySet {
         let header = part(header)?;
         let payload = part(payload)?;
         let signature = part(signature)?;
-        let Ok(Header { alg, kid, crit: None }) = serde_json::from_slice(&header) else {
+        let Ok(JwsHeader { alg, kid, crit: None }) = serde_json::from_slice(&header) else {
             return Err(OpenIdError::Malformed);
         };
         let algorithm = match alg.as_str() {
-            "RS256" => Algorithm::Rs256,
-            "PS256" => Algorithm::Ps256,
-            "ES256" => Algorithm::Es256,
+            "RS256" => JwsAlgorithm::Rs256,
+            "PS256" => JwsAlgorithm::Ps256,
+            "ES256" => JwsAlgorithm::Es256,
             // RFC 9864 gives it the second name.
-            "EdDSA" | "Ed25519" => Algorithm::EdDsa,
+            "EdDSA" | "Ed25519" => JwsAlgorithm::EdDsa,
             other => return Err(OpenIdError::Algorithm(quoted(other))),
         };
         let is_meant = |key: &&Value| {
             let allows = |name, wanted: &str| text(key, name).is_none_or(|own| own == wanted);
             let is_renamed =
-                matches!((algorithm, text(key, "alg")), (Algorithm::EdDsa, Some("EdDSA" | "Ed25519")));
+                matches!((algorithm, text(key, "alg")), (JwsAlgorithm::EdDsa, Some("EdDSA" | "Ed25519")));
             allows("use", "sig")
                 && (allows("alg", &alg) || is_renamed)
                 && kid.as_ref().is_none_or(|kid| allows("kid", kid))
@@ -69,7 +69,7 @@ impl KeySet {
     }
 }
 
-impl Algorithm {
+impl JwsAlgorithm {
     fn verify(self, key: &Value, message: &[u8], signature: &[u8]) -> Option<()> {
         let bytes = |name| decoded(text(key, name)?);
         // Some issuers write a sign byte, which `ring` refuses.

@@ -1,27 +1,27 @@
 //! The browser's part of the flow: the request that it takes to the issuer, and what it brings back.
 
 use super::error::quoted;
-use super::{FRESH, Metadata, OpenIdError, with_query};
+use super::{IssuerMetadata, MAX_AUTH_AGE, OpenIdError, with_query};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use passquorum_domain::config::factors::{AssuranceClaim, Issuer};
+use passquorum_domain::config::factors::{AssuranceClaim, OidcIssuer};
 use ring::{digest, hmac};
 use serde_json::json;
 use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
 /// The length of a flow's own part of the state: 32 bytes in base64.
-const STATE: usize = 43;
+const STATE_LEN: usize = 43;
 
 /// One sign-in at an issuer. Its state, nonce and PKCE verifier derive from one secret.
 #[derive(Clone)]
-pub struct Flow {
+pub struct AuthorizationFlow {
     secret: Zeroizing<[u8; 32]>,
     /// Whether the user must sign in again, even if the issuer has a session for them.
     pub(super) is_fresh: bool,
 }
 
-impl Flow {
+impl AuthorizationFlow {
     /// A flow in which the user must sign in at the issuer now.
     #[must_use]
     pub fn fresh(secret: [u8; 32]) -> Self {
@@ -36,13 +36,13 @@ impl Flow {
 
     /// The address at which the user signs in. The issuer then sends the browser to `back`.
     #[must_use]
-    pub fn link(&self, metadata: &Metadata, issuer: &Issuer, back: &str) -> String {
+    pub fn link(&self, metadata: &IssuerMetadata, issuer: &OidcIssuer, back: &str) -> String {
         let others = issuer.scopes.iter().map(String::as_str).filter(|scope| *scope != "openid");
         let scope = std::iter::once("openid").chain(others).collect::<Vec<_>>().join(" ");
         let challenge = URL_SAFE_NO_PAD.encode(digest::digest(&digest::SHA256, self.verifier().as_bytes()));
         let state = self.derived("state");
         let nonce = self.nonce();
-        let max_age = (FRESH.0 / 1000).to_string();
+        let max_age = (MAX_AUTH_AGE.0 / 1000).to_string();
         let mut fields = vec![
             ("response_type", "code"),
             ("client_id", &issuer.client),
@@ -63,16 +63,16 @@ impl Flow {
     }
 
     /// Accepts the return of this flow's own request.
-    pub fn accept(&self, returned: Return) -> Result<Grant, OpenIdError> {
-        let state = returned.state.get(..STATE).unwrap_or_default();
+    pub fn accept(&self, returned: AuthorizationResponse) -> Result<AuthorizationGrant, OpenIdError> {
+        let state = returned.state.get(..STATE_LEN).unwrap_or_default();
         if !bool::from(state.as_bytes().ct_eq(self.derived("state").as_bytes())) {
             return Err(OpenIdError::State);
         }
-        let Return { address, code, error, issuer, state: _ } = returned;
+        let AuthorizationResponse { address, code, error, issuer, state: _ } = returned;
         match error {
             Some(error) => Err(OpenIdError::Declined(quoted(&error))),
             None if code.is_empty() => Err(OpenIdError::State),
-            None => Ok(Grant { flow: self.clone(), address, code, issuer }),
+            None => Ok(AuthorizationGrant { flow: self.clone(), address, code, issuer }),
         }
     }
 
@@ -91,7 +91,7 @@ impl Flow {
 }
 
 /// The parameter that asks for a sign-in as strong as the settings require (OpenID Connect Core, 3.1.2.1 and 5.5.1).
-fn assurance(issuer: &Issuer) -> Option<(&'static str, String)> {
+fn assurance(issuer: &OidcIssuer) -> Option<(&'static str, String)> {
     let wanted = match (issuer.assurance_claim, issuer.assurance_values.as_slice()) {
         (_, []) => return None,
         (AssuranceClaim::Acr, values) => return Some(("acr_values", values.join(" "))),
@@ -101,19 +101,19 @@ fn assurance(issuer: &Issuer) -> Option<(&'static str, String)> {
     Some(("claims", json!({ "id_token": { issuer.assurance_claim.name(): wanted } }).to_string()))
 }
 
-/// Changes a link of [`Flow::link`], so that the browser returns to `back` and brings `note` along. This needs no secret.
+/// Changes a link of [`AuthorizationFlow::link`], so that the browser returns to `back` and brings `note` along. This needs no secret.
 /// Returns none for any other link.
 #[must_use]
 pub fn returning_to(link: &str, back: &str, note: &str) -> Option<String> {
     let (start, end) = link.rsplit_once("&redirect_uri=")?;
-    let state = end.split_once("&state=").map(|(_, state)| state).filter(|state| state.len() == STATE)?;
+    let state = end.split_once("&state=").map(|(_, state)| state).filter(|state| state.len() == STATE_LEN)?;
     let state = format!("{state}{}", URL_SAFE_NO_PAD.encode(note));
     Some(with_query(start, &[("redirect_uri", back), ("state", &state)]))
 }
 
 /// What a browser brings back from the issuer. Nothing of it is checked yet.
 #[derive(Default)]
-pub struct Return {
+pub struct AuthorizationResponse {
     address: String,
     state: String,
     code: Zeroizing<String>,
@@ -121,7 +121,7 @@ pub struct Return {
     issuer: Option<String>,
 }
 
-impl Return {
+impl AuthorizationResponse {
     /// Reads the whole URL to which the issuer has sent the browser.
     #[must_use]
     pub fn parse(url: &str) -> Self {
@@ -155,19 +155,19 @@ impl Return {
     /// The note of [`returning_to`]. Anyone can forge it.
     #[must_use]
     pub fn note(&self) -> Option<String> {
-        String::from_utf8(URL_SAFE_NO_PAD.decode(self.state.get(STATE..)?).ok()?).ok()
+        String::from_utf8(URL_SAFE_NO_PAD.decode(self.state.get(STATE_LEN..)?).ok()?).ok()
     }
 }
 
 /// An authorization code that came back with the state of its flow.
-pub struct Grant {
-    pub(super) flow: Flow,
+pub struct AuthorizationGrant {
+    pub(super) flow: AuthorizationFlow,
     address: String,
     code: Zeroizing<String>,
     pub(super) issuer: Option<String>,
 }
 
-impl Grant {
+impl AuthorizationGrant {
     /// Everything from the browser that decides the result of redeeming it.
     #[must_use]
     pub fn values(&self) -> [&str; 3] {

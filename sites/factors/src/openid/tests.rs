@@ -1,11 +1,11 @@
 //! Tests the client against an issuer in memory.
 
-use super::keys::KeySet;
+use super::keys::JwkSet;
 use super::*;
 use async_trait::async_trait;
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD as BASE64};
-use passquorum_domain::ports::{Datagrams, HttpResponse, ServiceError};
+use passquorum_domain::ports::{DatagramSocket, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
 use proptest::prelude::*;
 use ring::rand::SystemRandom;
@@ -35,7 +35,7 @@ fn signed(header: &Value, claims: &Value) -> String {
 }
 
 fn open(keys: Value, token: &str) -> Result<Vec<u8>, OpenIdError> {
-    serde_json::from_value::<KeySet>(keys).unwrap().open(token)
+    serde_json::from_value::<JwkSet>(keys).unwrap().open(token)
 }
 
 /// Replaces members of an object, and removes those that are null.
@@ -47,8 +47,8 @@ fn changed(mut object: Value, changes: &Value) -> Value {
 }
 
 struct Played {
-    issuer: Issuer,
-    flow: Flow,
+    issuer: OidcIssuer,
+    flow: AuthorizationFlow,
     metadata: Value,
     claims: Value,
     userinfo: Value,
@@ -58,7 +58,7 @@ struct Played {
 
 impl Played {
     fn at(url: &str) -> Self {
-        let flow = Flow::fresh([3; 32]);
+        let flow = AuthorizationFlow::fresh([3; 32]);
         let issuer = json!({ "name": "corp", "label": "Corp", "url": url, "client": "pq", "claim": "email", "attribute": "mail" });
         Self {
             issuer: serde_json::from_value(issuer).unwrap(),
@@ -86,18 +86,20 @@ impl Played {
         Self { metadata: changed(played.metadata.clone(), changes), ..played }
     }
 
-    async fn sign_in(&self, secret: Option<&str>, more: &str) -> Result<Identity, OpenIdError> {
+    async fn sign_in(&self, secret: Option<&str>, more: &str) -> Result<OpenIdIdentity, OpenIdError> {
         let client = OpenIdClient { services: self, issuer: &self.issuer };
         let metadata = client.discover().await?;
         let link = self.flow.link(&metadata, &self.issuer, BACK);
         let state = link.rsplit_once("&state=").unwrap().1;
-        let grant = self.flow.accept(Return::parse(&format!("{BACK}?code=c%261&state={state}{more}")))?;
+        let grant = self
+            .flow
+            .accept(AuthorizationResponse::parse(&format!("{BACK}?code=c%261&state={state}{more}")))?;
         client.redeem(&metadata, secret, &grant, Timestamp(NOW * 1000)).await
     }
 }
 
 #[async_trait]
-impl Services for Played {
+impl ExternalServices for Played {
     async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         let body = match request.url.as_str().rsplit('/').next().unwrap() {
             "openid-configuration" if !self.issuer.url.host().contains("microsoft") => self.metadata.clone(),
@@ -117,8 +119,8 @@ impl Services for Played {
         Ok(HttpResponse { status: 200, body: body.to_string().into_bytes().into() })
     }
 
-    async fn udp(&self, _: &HostPort) -> Result<Box<dyn Datagrams>, ServiceError> {
-        Err(ServiceError::Late)
+    async fn udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+        Err(ServiceError::Timeout)
     }
 }
 
@@ -161,7 +163,7 @@ async fn each_wrong_claim_is_refused_with_its_cause() {
     for (changes, cause) in [
         (
             json!({ "iss": "https://id.example.com" }),
-            OpenIdError::OtherIssuer("\"https://id.example.com\"".into()),
+            OpenIdError::IssuerMismatch("\"https://id.example.com\"".into()),
         ),
         (json!({ "sub": null }), no("sub")),
         (json!({ "aud": "other" }), OpenIdError::Audience),
@@ -171,9 +173,9 @@ async fn each_wrong_claim_is_refused_with_its_cause() {
         (json!({ "nonce": null }), OpenIdError::Nonce),
         (json!({ "exp": NOW - 121 }), OpenIdError::Expired(121)),
         (json!({ "exp": null }), no("exp")),
-        (json!({ "iat": NOW + 300 }), OpenIdError::Clocks(300)),
-        (json!({ "iat": NOW - 600 }), OpenIdError::Clocks(300)),
-        (json!({ "nbf": NOW + 121 }), OpenIdError::Clocks(121)),
+        (json!({ "iat": NOW + 300 }), OpenIdError::ClockSkew(300)),
+        (json!({ "iat": NOW - 600 }), OpenIdError::ClockSkew(300)),
+        (json!({ "nbf": NOW + 121 }), OpenIdError::ClockSkew(121)),
         (json!({ "auth_time": NOW - 301 }), OpenIdError::NotFresh(301)),
         (json!({ "auth_time": null }), no("auth_time")),
         (json!({ "email": null }), no("email")),
@@ -220,18 +222,18 @@ async fn userinfo_adds_claims_about_the_same_subject_only() {
     played.userinfo["email_verified"] = json!(false);
     assert!(matches!(played.sign_in(None, "").await, Err(OpenIdError::Unverified(_))));
     played.userinfo["sub"] = json!("2");
-    assert_eq!(played.sign_in(None, "").await, Err(OpenIdError::OtherSubject));
+    assert_eq!(played.sign_in(None, "").await, Err(OpenIdError::SubjectMismatch));
 }
 
 #[tokio::test]
 async fn the_issuer_must_be_the_same_everywhere_and_keep_to_tls() {
     let other = Played::publishing(&json!({ "issuer": format!("{URL}/") }));
-    assert!(matches!(other.sign_in(None, "").await, Err(OpenIdError::OtherIssuer(_))));
+    assert!(matches!(other.sign_in(None, "").await, Err(OpenIdError::IssuerMismatch(_))));
     let plain = Played::publishing(&json!({ "token_endpoint": "http://127.0.0.1/token" }));
     assert_eq!(plain.sign_in(None, "").await, Err(OpenIdError::NoTls));
     let naming = Played::publishing(&json!({ "authorization_response_iss_parameter_supported": true }));
-    assert_eq!(naming.sign_in(None, "").await, Err(OpenIdError::UnnamedIssuer));
-    assert!(matches!(naming.sign_in(None, "&iss=other").await, Err(OpenIdError::OtherIssuer(_))));
+    assert_eq!(naming.sign_in(None, "").await, Err(OpenIdError::MissingIssuer));
+    assert!(matches!(naming.sign_in(None, "&iss=other").await, Err(OpenIdError::IssuerMismatch(_))));
     assert_eq!(naming.asked.lock().unwrap().1, "", "the code was not sent");
     assert!(naming.sign_in(None, &format!("&iss={URL}")).await.is_ok());
 }
@@ -256,21 +258,21 @@ proptest! {
     #[test]
     fn any_token_is_refused_without_a_panic(text in "[A-Za-z0-9_.=-]{0,60}|\\PC{0,60}") {
         prop_assert!(open(keys(), &text).is_err());
-        let _ = Claims::parse(text.as_bytes());
+        let _ = IdTokenClaims::parse(text.as_bytes());
     }
 
     #[test]
     fn any_time_is_judged_without_a_panic(iat in any::<f64>(), exp in any::<f64>(), signed_in in any::<i64>()) {
         let played = Played::claiming(&json!({ "iat": iat, "exp": exp, "auth_time": signed_in }));
-        let claims = Claims::parse(played.claims.to_string().as_bytes()).unwrap();
+        let claims = IdTokenClaims::parse(played.claims.to_string().as_bytes()).unwrap();
         let _ = claims.check(&played.issuer, &played.flow, Timestamp(NOW * 1000));
     }
 
     #[test]
     fn no_other_return_is_accepted(state in "\\PC{0,60}") {
-        let returned = Return::parse(&format!("{BACK}?code=1&state={state}"));
+        let returned = AuthorizationResponse::parse(&format!("{BACK}?code=1&state={state}"));
         let _ = returned.note();
-        prop_assert!(Flow::fresh([3; 32]).accept(returned).is_err());
+        prop_assert!(AuthorizationFlow::fresh([3; 32]).accept(returned).is_err());
     }
 
     #[test]
@@ -279,7 +281,7 @@ proptest! {
         let link = flow.link(&serde_json::from_value(metadata).unwrap(), &issuer, BACK);
         let link = returning_to(&link, "https://other.example.com/back", &note).unwrap();
         prop_assert!(link.contains("/auth?p=1&response_type=code&") && !link.contains("pw.example.com"));
-        let returned = Return::parse(&format!("{link}&code=1"));
+        let returned = AuthorizationResponse::parse(&format!("{link}&code=1"));
         prop_assert_eq!(returned.note(), Some(note));
         prop_assert!(flow.accept(returned).is_ok());
     }

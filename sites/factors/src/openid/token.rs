@@ -1,8 +1,8 @@
 //! The claims of an ID token: their checks (OpenID Connect Core, 3.1.3.7), and the identity that they state.
 
 use super::error::quoted;
-use super::{CLOCK_TOLERANCE, FRESH, Flow, OpenIdError};
-use passquorum_domain::config::factors::Issuer;
+use super::{AuthorizationFlow, MAX_AUTH_AGE, MAX_CLOCK_SKEW, OpenIdError};
+use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -12,11 +12,11 @@ use std::fmt;
 use subtle::ConstantTimeEq as _;
 
 /// Entra ID dates its tokens back by this time. Any issuer may, since the nonce binds a token to its sign-in.
-const BACKDATED: Span = Span::minutes(5);
+const MAX_BACKDATING: Span = Span::minutes(5);
 
 /// The user whom an issuer has signed in.
 #[derive(Debug, PartialEq, Eq)]
-pub struct Identity {
+pub struct OpenIdIdentity {
     /// The value of the claim that names the user.
     pub value: String,
     /// The values of the groups claim.
@@ -44,9 +44,9 @@ impl fmt::Debug for IdToken {
 }
 
 #[derive(Deserialize)]
-pub(super) struct Claims(Map<String, Value>);
+pub(super) struct IdTokenClaims(Map<String, Value>);
 
-impl Claims {
+impl IdTokenClaims {
     pub(super) fn parse(payload: &[u8]) -> Result<Self, OpenIdError> {
         serde_json::from_slice(payload).map_err(|_| OpenIdError::Malformed)
     }
@@ -54,12 +54,12 @@ impl Claims {
     /// Checks that the issuer has just made the token, for this client and this flow. Returns the age of the sign-in.
     pub(super) fn check(
         &self,
-        issuer: &Issuer,
-        flow: &Flow,
+        issuer: &OidcIssuer,
+        flow: &AuthorizationFlow,
         now: Timestamp,
     ) -> Result<Option<Span>, OpenIdError> {
         if self.text("iss")? != issuer.url.as_str() {
-            return Err(OpenIdError::OtherIssuer(quoted(self.text("iss")?)));
+            return Err(OpenIdError::IssuerMismatch(quoted(self.text("iss")?)));
         }
         self.text("sub")?;
         let audience = self.texts("aud");
@@ -73,31 +73,31 @@ impl Claims {
         }
         let issued = self.time("iat")?;
         let over = now.since(self.time("exp")?);
-        if over > CLOCK_TOLERANCE {
+        if over > MAX_CLOCK_SKEW {
             return Err(OpenIdError::Expired(over.0 / 1000));
         }
-        let latest = issued.plus(BACKDATED);
+        let latest = issued.plus(MAX_BACKDATING);
         let begins = self.time("nbf").unwrap_or(issued).max(issued);
         let apart = now.since(latest).max(begins.since(now));
-        if apart > CLOCK_TOLERANCE {
-            return Err(OpenIdError::Clocks(apart.0 / 1000));
+        if apart > MAX_CLOCK_SKEW {
+            return Err(OpenIdError::ClockSkew(apart.0 / 1000));
         }
         let claim = issuer.assurance_claim.name();
         let required = &issuer.assurance_values;
         let stated = self.texts(claim);
         if !required.is_empty() && !required.iter().any(|value| stated.contains(value.as_str())) {
-            return Err(OpenIdError::NotAssured(claim, quoted(&Vec::from_iter(stated).join(" "))));
+            return Err(OpenIdError::InsufficientAssurance(claim, quoted(&Vec::from_iter(stated).join(" "))));
         }
         // Both times are by the issuer's clock.
         match self.time("auth_time").map(|signed_in| issued.since(signed_in)) {
-            Ok(age) if flow.is_fresh && age > FRESH => Err(OpenIdError::NotFresh(age.0 / 1000)),
+            Ok(age) if flow.is_fresh && age > MAX_AUTH_AGE => Err(OpenIdError::NotFresh(age.0 / 1000)),
             Err(missing) if flow.is_fresh => Err(missing),
             age => Ok(age.ok()),
         }
     }
 
     /// Entra ID leaves the groups claim out above 200 groups, and names it in `_claim_names`.
-    pub(super) fn check_groups(&self, issuer: &Issuer) -> Result<(), OpenIdError> {
+    pub(super) fn check_groups(&self, issuer: &OidcIssuer) -> Result<(), OpenIdError> {
         let elsewhere = issuer.groups_claim.as_ref().and_then(|name| self.0.get("_claim_names")?.get(name));
         elsewhere.map_or(Ok(()), |_| Err(OpenIdError::TooManyGroups))
     }
@@ -106,14 +106,14 @@ impl Claims {
         self.0.contains_key(name)
     }
 
-    pub(super) fn lacks_any_of(&self, issuer: &Issuer) -> bool {
+    pub(super) fn lacks_any_of(&self, issuer: &OidcIssuer) -> bool {
         std::iter::once(&issuer.claim).chain(&issuer.groups_claim).any(|name| !self.has(name))
     }
 
     /// Adds the claims of the userinfo endpoint. Those of the signed token stay, but either can say that a value is not verified.
     pub(super) fn add(&mut self, more: Self) -> Result<(), OpenIdError> {
         if more.text("sub").ok() != Some(self.text("sub")?) {
-            return Err(OpenIdError::OtherSubject);
+            return Err(OpenIdError::SubjectMismatch);
         }
         for (name, value) in more.0 {
             if !self.0.contains_key(&name) || (name.ends_with("_verified") && !is_true(&value)) {
@@ -125,17 +125,19 @@ impl Claims {
 
     pub(super) fn identity(
         &self,
-        issuer: &Issuer,
+        issuer: &OidcIssuer,
         age: Option<Span>,
         token: IdToken,
-    ) -> Result<Identity, OpenIdError> {
+    ) -> Result<OpenIdIdentity, OpenIdError> {
         let name = issuer.claim.as_str();
         let value = match self.0.get(name) {
             Some(Value::Number(number)) if number.is_u64() => number.to_string(),
             _ => self.text(name)?.to_owned(),
         };
         // The directory would ignore spaces at the ends, and so take one name for another.
-        if value.trim() != value || value.chars().count() > LoginName::MAX || value.contains(char::is_control)
+        if value.trim() != value
+            || value.chars().count() > LoginName::MAX_LEN
+            || value.contains(char::is_control)
         {
             return Err(OpenIdError::NoClaim(quoted(name)));
         }
@@ -143,7 +145,7 @@ impl Claims {
             return Err(OpenIdError::Unverified(quoted(name)));
         }
         let groups = issuer.groups_claim.iter().flat_map(|claim| self.texts(claim)).map(str::to_owned);
-        Ok(Identity { value, groups: groups.collect(), age, token })
+        Ok(OpenIdIdentity { value, groups: groups.collect(), age, token })
     }
 
     fn text(&self, name: &str) -> Result<&str, OpenIdError> {

@@ -1,13 +1,13 @@
 //! An authenticator and its browser in software, for tests and the simulation. It holds one Ed25519 passkey.
 
-use super::{Bytes, HAS_CREDENTIAL, USER_PRESENT, USER_VERIFIED};
+use super::{Base64UrlBytes, HAS_CREDENTIAL, USER_PRESENT, USER_VERIFIED};
 use ciborium::Value;
 use ring::digest::{SHA256, digest};
 use ring::signature::{Ed25519KeyPair, KeyPair as _};
 use serde_json::json;
 
 #[derive(Debug, Clone)]
-pub struct Authenticator {
+pub struct SoftwareAuthenticator {
     /// The private key derives from it, and the credential id is its hash.
     pub seed: [u8; 32],
     /// The origin of the page.
@@ -16,7 +16,7 @@ pub struct Authenticator {
     pub counter: u32,
 }
 
-impl Authenticator {
+impl SoftwareAuthenticator {
     /// The response to creation options.
     #[must_use]
     pub fn create(&self, options: &str) -> Option<String> {
@@ -32,7 +32,7 @@ impl Authenticator {
         let mut object = Vec::new();
         ciborium::into_writer(&Value::Map(vec![("authData".into(), data.into())]), &mut object).ok()?;
         let client = self.client("webauthn.create", &options)?;
-        let response = json!({ "clientDataJSON": client, "attestationObject": Bytes(object) });
+        let response = json!({ "clientDataJSON": client, "attestationObject": Base64UrlBytes(object) });
         Some(json!({ "id": id, "response": response }).to_string())
     }
 
@@ -43,15 +43,15 @@ impl Authenticator {
         let data = self.head(options.get("rpId")?.as_str()?, 0);
         let client = self.client("webauthn.get", &options)?;
         let signed = [&data, digest(&SHA256, &client.0).as_ref()].concat();
-        let signature =
-            Bytes(Ed25519KeyPair::from_seed_unchecked(&self.seed).ok()?.sign(&signed).as_ref().into());
-        let response =
-            json!({ "clientDataJSON": client, "authenticatorData": Bytes(data), "signature": signature });
+        let signature = Base64UrlBytes(
+            Ed25519KeyPair::from_seed_unchecked(&self.seed).ok()?.sign(&signed).as_ref().into(),
+        );
+        let response = json!({ "clientDataJSON": client, "authenticatorData": Base64UrlBytes(data), "signature": signature });
         Some(json!({ "id": self.id(), "response": response }).to_string())
     }
 
-    fn id(&self) -> Bytes {
-        Bytes(digest(&SHA256, &self.seed).as_ref().into())
+    fn id(&self) -> Base64UrlBytes {
+        Base64UrlBytes(digest(&SHA256, &self.seed).as_ref().into())
     }
 
     fn head(&self, party: &str, flags: u8) -> Vec<u8> {
@@ -59,9 +59,9 @@ impl Authenticator {
         [digest(&SHA256, party.as_bytes()).as_ref(), &flags, &self.counter.to_be_bytes()].concat()
     }
 
-    fn client(&self, ceremony: &str, options: &serde_json::Value) -> Option<Bytes> {
+    fn client(&self, ceremony: &str, options: &serde_json::Value) -> Option<Base64UrlBytes> {
         let client =
             json!({ "type": ceremony, "challenge": options.get("challenge")?, "origin": self.origin });
-        Some(Bytes(client.to_string().into_bytes()))
+        Some(Base64UrlBytes(client.to_string().into_bytes()))
     }
 }

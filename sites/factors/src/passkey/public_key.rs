@@ -1,6 +1,6 @@
 //! The public key of a passkey, read from its COSE form (RFC 9053).
 
-use super::{Bytes, entry};
+use super::{Base64UrlBytes, entry};
 use ciborium::Value;
 use ring::signature::{
     ECDSA_P256_SHA256_ASN1, ED25519, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey,
@@ -14,11 +14,11 @@ const RS256: i64 = -257;
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum PublicKey {
     /// An uncompressed point of P-256.
-    Es256(Bytes),
-    Ed25519(Bytes),
+    Es256(Base64UrlBytes),
+    Ed25519(Base64UrlBytes),
     Rs256 {
-        modulus: Bytes,
-        exponent: Bytes,
+        modulus: Base64UrlBytes,
+        exponent: Base64UrlBytes,
     },
 }
 
@@ -33,13 +33,13 @@ impl PublicKey {
         };
         // Key type, algorithm and curve.
         match (number(1)?, number(3)?, number(-1)) {
-            (2, ES256, Some(1)) => {
-                Some(Self::Es256(Bytes([vec![4], bytes(-2, 32..=32)?, bytes(-3, 32..=32)?].concat())))
-            }
-            (1, EDDSA, Some(6)) => Some(Self::Ed25519(Bytes(bytes(-2, 32..=32)?))),
+            (2, ES256, Some(1)) => Some(Self::Es256(Base64UrlBytes(
+                [vec![4], bytes(-2, 32..=32)?, bytes(-3, 32..=32)?].concat(),
+            ))),
+            (1, EDDSA, Some(6)) => Some(Self::Ed25519(Base64UrlBytes(bytes(-2, 32..=32)?))),
             (3, RS256, _) => Some(Self::Rs256 {
-                modulus: Bytes(bytes(-1, 256..=512)?),
-                exponent: Bytes(bytes(-2, 1..=4)?),
+                modulus: Base64UrlBytes(bytes(-1, 256..=512)?),
+                exponent: Base64UrlBytes(bytes(-2, 1..=4)?),
             }),
             _ => None,
         }
@@ -47,11 +47,13 @@ impl PublicKey {
 
     pub(super) fn verifies(&self, message: &[u8], signature: &[u8]) -> bool {
         let verified = match self {
-            Self::Es256(Bytes(key)) => {
+            Self::Es256(Base64UrlBytes(key)) => {
                 UnparsedPublicKey::new(&ECDSA_P256_SHA256_ASN1, key).verify(message, signature)
             }
-            Self::Ed25519(Bytes(key)) => UnparsedPublicKey::new(&ED25519, key).verify(message, signature),
-            Self::Rs256 { modulus: Bytes(n), exponent: Bytes(e) } => {
+            Self::Ed25519(Base64UrlBytes(key)) => {
+                UnparsedPublicKey::new(&ED25519, key).verify(message, signature)
+            }
+            Self::Rs256 { modulus: Base64UrlBytes(n), exponent: Base64UrlBytes(e) } => {
                 RsaPublicKeyComponents { n, e }.verify(&RSA_PKCS1_2048_8192_SHA256, message, signature)
             }
         };

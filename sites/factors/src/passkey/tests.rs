@@ -72,11 +72,11 @@ impl Pair {
             Self::Es256(pair) => pair.sign(&SystemRandom::new(), &signed).unwrap(),
             Self::Ed25519(pair) => pair.sign(&signed),
         };
-        let signature = Bytes(signature.as_ref().into());
-        let data = Bytes(data);
-        let client = Bytes(client);
+        let signature = Base64UrlBytes(signature.as_ref().into());
+        let data = Base64UrlBytes(data);
+        let client = Base64UrlBytes(client);
         let inner = json!({ "clientDataJSON": client, "authenticatorData": data, "signature": signature });
-        json!({ "id": Bytes(response.id.into()), "response": inner }).to_string()
+        json!({ "id": Base64UrlBytes(response.id.into()), "response": inner }).to_string()
     }
 }
 
@@ -95,9 +95,9 @@ impl Response {
     }
 
     fn with_object(&self, object: Vec<u8>) -> String {
-        let client = Bytes(self.client.to_string().into_bytes());
-        let inner = json!({ "clientDataJSON": client, "attestationObject": Bytes(object) });
-        json!({ "id": Bytes(self.id.into()), "response": inner }).to_string()
+        let client = Base64UrlBytes(self.client.to_string().into_bytes());
+        let inner = json!({ "clientDataJSON": client, "attestationObject": Base64UrlBytes(object) });
+        json!({ "id": Base64UrlBytes(self.id.into()), "response": inner }).to_string()
     }
 }
 
@@ -124,19 +124,22 @@ fn a_passkey_is_registered_stored_and_signs_for_itself_only() {
 fn both_ceremonies_refuse_another_challenge_origin_or_domain_and_an_unverified_user() {
     type Change = fn(&mut Response);
     let changes: [(Change, PasskeyError); 9] = [
-        (|response| response.client["challenge"] = "AAAA".into(), PasskeyError::OtherChallenge),
-        (|response| response.client["type"] = "payment.get".into(), PasskeyError::OtherChallenge),
+        (|response| response.client["challenge"] = "AAAA".into(), PasskeyError::ChallengeMismatch),
+        (|response| response.client["type"] = "payment.get".into(), PasskeyError::ChallengeMismatch),
         (
             |response| response.client["origin"] = "https://evil-pw.corp.example".into(),
-            PasskeyError::OtherOrigin,
+            PasskeyError::OriginMismatch,
         ),
         (
             |response| response.client["origin"] = "https://pw.corp.example:8443".into(),
-            PasskeyError::OtherOrigin,
+            PasskeyError::OriginMismatch,
         ),
-        (|response| response.client["origin"] = "http://pw.corp.example".into(), PasskeyError::OtherOrigin),
-        (|response| response.client["crossOrigin"] = true.into(), PasskeyError::OtherOrigin),
-        (|response| response.party = "pw.corp.example", PasskeyError::OtherRelyingParty),
+        (
+            |response| response.client["origin"] = "http://pw.corp.example".into(),
+            PasskeyError::OriginMismatch,
+        ),
+        (|response| response.client["crossOrigin"] = true.into(), PasskeyError::OriginMismatch),
+        (|response| response.party = "pw.corp.example", PasskeyError::RelyingPartyMismatch),
         (|response| response.flags &= !USER_VERIFIED, PasskeyError::NotVerified),
         (|response| response.flags &= !USER_PRESENT, PasskeyError::NotVerified),
     ];

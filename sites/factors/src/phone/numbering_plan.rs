@@ -3,7 +3,7 @@
 //! Only the data of the crate `phonenumber` is used. Its parser removes the home country's trunk prefix from foreign numbers too, and
 //! guesses where digits have two meanings.
 
-use super::BadNumber;
+use super::PhoneNumberError;
 use phonenumber::metadata::{DATABASE, Descriptor, Metadata};
 use regex_lite::Regex;
 
@@ -27,18 +27,18 @@ pub(super) fn international(digits: &str) -> Option<String> {
 }
 
 /// The number that these digits reach from a country.
-pub(super) fn dialled(digits: &str, country: Option<u16>) -> Result<String, BadNumber> {
+pub(super) fn dialled(digits: &str, country: Option<u16>) -> Result<String, PhoneNumberError> {
     let home = country.and_then(NumberingPlan::of);
     let abroad = [home.as_ref().and_then(|home| home.after_exit_code(digits)), digits.strip_prefix("00")];
     match abroad.map(|rest| rest.and_then(international)) {
-        [Some(one), Some(other)] if one != other => return Err(BadNumber::Ambiguous),
+        [Some(one), Some(other)] if one != other => return Err(PhoneNumberError::Ambiguous),
         [Some(number), _] | [_, Some(number)] => return Ok(number),
-        [None, None] if digits.starts_with("00") => return Err(BadNumber::Impossible),
+        [None, None] if digits.starts_with("00") => return Err(PhoneNumberError::InvalidLength),
         [None, None] => {}
     }
     let Some(home) = home else {
         let american = international(digits).filter(|number| number.starts_with(&NORTH_AMERICA.to_string()));
-        return american.ok_or(BadNumber::NoCountry);
+        return american.ok_or(PhoneNumberError::NoCountry);
     };
     let at_home = |national: &str| format!("{}{national}", home.code);
     if let Some(national) = home.without_trunk_prefix(digits) {
@@ -47,11 +47,11 @@ pub(super) fn dialled(digits: &str, country: Option<u16>) -> Result<String, BadN
     // A spreadsheet drops a leading plus sign as well as a leading zero.
     match (home.allows(digits), international(digits)) {
         (true, Some(_)) if !home.has(digits, |region| region.descriptors().mobile()) => {
-            Err(BadNumber::Ambiguous)
+            Err(PhoneNumberError::Ambiguous)
         }
         (true, _) => Ok(at_home(digits)),
         (false, Some(number)) if number.starts_with(&home.code.to_string()) => Ok(number),
-        (false, _) => Err(BadNumber::Impossible),
+        (false, _) => Err(PhoneNumberError::InvalidLength),
     }
 }
 

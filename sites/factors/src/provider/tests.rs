@@ -3,32 +3,32 @@
 use super::*;
 use async_trait::async_trait;
 use passquorum_domain::config::factors::ProviderTemplate;
-use passquorum_domain::ports::{Datagrams, HttpResponse};
+use passquorum_domain::ports::{DatagramSocket, HttpResponse};
 use passquorum_domain::types::address::HostPort;
 use proptest::prelude::*;
 
 struct Answers(u16, &'static str);
 
 #[async_trait]
-impl Services for Answers {
+impl ExternalServices for Answers {
     async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         let is_token = request.url.path().ends_with("/token");
         let (status, body) = if is_token { (200, r#"{"access_token":"t"}"#) } else { (self.0, self.1) };
         Ok(HttpResponse { status, body: Zeroizing::new(body.into()) })
     }
 
-    async fn udp(&self, _: &HostPort) -> Result<Box<dyn Datagrams>, ServiceError> {
-        Err(ServiceError::Late)
+    async fn udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+        Err(ServiceError::Timeout)
     }
 }
 
 fn client(template: ProviderTemplate, status: u16, body: &'static str) -> ProviderClient {
-    let provider = Provider { user: "AC1".into(), ..template.provider("one".parse().unwrap()) };
+    let provider = MessageProvider { user: "AC1".into(), ..template.provider("one".parse().unwrap()) };
     ProviderClient {
         services: Arc::new(Answers(status, body)),
         provider,
         password: Zeroizing::new("key".into()),
-        tokens: AccessTokens::default(),
+        tokens: AccessTokenCache::default(),
         now: Timestamp(0),
     }
 }
@@ -36,10 +36,10 @@ fn client(template: ProviderTemplate, status: u16, body: &'static str) -> Provid
 #[test]
 fn a_call_spells_its_code_and_carries_the_account() {
     let client = client(ProviderTemplate::TwilioCall, 200, "");
-    let values = Values {
+    let values = ProviderVariables {
         to: "+4930123456".into(),
         language: voice_language(&"de".parse().unwrap()),
-        ..Values::default()
+        ..ProviderVariables::default()
     };
     let message = client.message(&values, "123", "%PASS% %CODE%");
     assert_eq!(*message, "%PASS% 1, 2, 3");
@@ -57,7 +57,7 @@ fn a_call_spells_its_code_and_carries_the_account() {
 async fn only_an_expected_answer_is_a_yes() {
     use ProviderError::{NoReference, Redirect, Status, Unmatched};
     use ProviderTemplate::{StarlingCode, StarlingPush, VonageSms};
-    let values = Values { account: "7".into(), ..Values::default() };
+    let values = ProviderVariables { account: "7".into(), ..ProviderVariables::default() };
     let start = async |template, status, body| client(template, status, body).start(&values, "1", "").await;
     assert_eq!(start(VonageSms, 200, r#"{"status": "0"}"#).await, Ok(String::new()));
     assert_eq!(start(VonageSms, 200, "{}").await, Err(Unmatched(200)));
@@ -82,7 +82,7 @@ async fn only_an_expected_answer_is_a_yes() {
 
 #[tokio::test]
 async fn an_account_cannot_lead_to_another_path() {
-    let values = Values { account: "..".into(), ..Values::default() };
+    let values = ProviderVariables { account: "..".into(), ..ProviderVariables::default() };
     let checked = client(ProviderTemplate::StarlingCode, 200, "").check(&values, "123456").await;
     assert_eq!(checked, Err(ProviderError::Address));
 }

@@ -1,6 +1,8 @@
 //! Writes an Access-Request, and verifies and reads its answer.
 
-use super::{Answer, LONGEST_PASSWORD, Question, RadiusError, Server, Verdict};
+use super::{
+    MAX_PASSWORD_BYTES, RadiusEndpoint, RadiusError, RadiusRequest, RadiusResponse, RadiusResponseCode,
+};
 use hmac::{Hmac, Mac as _};
 use md5::{Digest as _, Md5};
 use subtle::ConstantTimeEq as _;
@@ -17,19 +19,23 @@ const STATE: u8 = 24;
 const NAS_IDENTIFIER: u8 = 32;
 const MESSAGE_AUTHENTICATOR: u8 = 80;
 
-const HEADER: usize = 20;
-const BLOCK: usize = 16;
+const HEADER_LEN: usize = 20;
+const BLOCK_LEN: usize = 16;
 /// In characters.
-const LONGEST_MESSAGE: usize = 500;
+const MAX_MESSAGE_LEN: usize = 500;
 
 pub(crate) struct AccessRequest {
     identifier: u8,
-    authenticator: [u8; BLOCK],
+    authenticator: [u8; BLOCK_LEN],
     bytes: Vec<u8>,
 }
 
 impl AccessRequest {
-    pub(crate) fn new(question: &Question, secret: &[u8], random: [u8; 17]) -> Result<Self, RadiusError> {
+    pub(crate) fn new(
+        question: &RadiusRequest,
+        secret: &[u8],
+        random: [u8; 17],
+    ) -> Result<Self, RadiusError> {
         let [identifier, authenticator @ ..] = random;
         let password = hidden(question.password.as_bytes(), secret, authenticator)?;
         let values = [
@@ -39,17 +45,17 @@ impl AccessRequest {
         ];
         let mut attributes = Vec::new();
         for (kind, value) in values.into_iter().chain(question.state.as_deref().map(|state| (STATE, state))) {
-            attributes.extend([kind, u8::try_from(value.len() + 2).map_err(|_| RadiusError::DoesNotFit)?]);
+            attributes.extend([kind, u8::try_from(value.len() + 2).map_err(|_| RadiusError::InvalidLength)?]);
             attributes.extend(value);
         }
-        let length =
-            u16::try_from(HEADER + 2 + BLOCK + attributes.len()).map_err(|_| RadiusError::DoesNotFit)?;
+        let length = u16::try_from(HEADER_LEN + 2 + BLOCK_LEN + attributes.len())
+            .map_err(|_| RadiusError::InvalidLength)?;
         let [high, low] = length.to_be_bytes();
         // The signature comes first, as the advice against Blast-RADIUS has it.
         let head =
             [&[ACCESS_REQUEST, identifier, high, low][..], &authenticator, &[MESSAGE_AUTHENTICATOR, 18]]
                 .concat();
-        let signature = signature(secret, &[&head, &[0; BLOCK], &attributes])?;
+        let signature = signature(secret, &[&head, &[0; BLOCK_LEN], &attributes])?;
         Ok(Self { identifier, authenticator, bytes: [&head[..], &signature, &attributes].concat() })
     }
 
@@ -57,13 +63,17 @@ impl AccessRequest {
         &self.bytes
     }
 
-    pub(crate) fn read(&self, datagram: &[u8], server: &Server) -> Result<Answer, RadiusError> {
-        let packet = Packet::parse(datagram).ok_or(RadiusError::Malformed)?;
+    pub(crate) fn read(
+        &self,
+        datagram: &[u8],
+        server: &RadiusEndpoint,
+    ) -> Result<RadiusResponse, RadiusError> {
+        let packet = RadiusPacket::parse(datagram).ok_or(RadiusError::Malformed)?;
         let verdict = match packet.head {
             [_, identifier, ..] if *identifier != self.identifier => return Err(RadiusError::Malformed),
-            [ACCESS_ACCEPT, ..] => Verdict::Accept,
-            [ACCESS_REJECT, ..] => Verdict::Reject,
-            [ACCESS_CHALLENGE, ..] => Verdict::Challenge,
+            [ACCESS_ACCEPT, ..] => RadiusResponseCode::Accept,
+            [ACCESS_REJECT, ..] => RadiusResponseCode::Reject,
+            [ACCESS_CHALLENGE, ..] => RadiusResponseCode::Challenge,
             _ => return Err(RadiusError::Malformed),
         };
         self.verify(&packet, server)?;
@@ -71,10 +81,10 @@ impl AccessRequest {
         let words = text.split(|letter: char| letter.is_whitespace() || letter.is_control());
         let line = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
         let state = packet.values(STATE).next().map(<[u8]>::to_vec);
-        Ok(Answer { verdict, message: line.chars().take(LONGEST_MESSAGE).collect(), state })
+        Ok(RadiusResponse { verdict, message: line.chars().take(MAX_MESSAGE_LEN).collect(), state })
     }
 
-    fn verify(&self, packet: &Packet<'_>, server: &Server) -> Result<(), RadiusError> {
+    fn verify(&self, packet: &RadiusPacket<'_>, server: &RadiusEndpoint) -> Result<(), RadiusError> {
         let digest = Md5::new().chain_update(packet.head).chain_update(self.authenticator);
         let digest = digest.chain_update(packet.body).chain_update(&*server.secret).finalize();
         if !bool::from(digest[..].ct_eq(packet.authenticator)) {
@@ -86,38 +96,38 @@ impl AccessRequest {
         let (before, rest) = packet.body.split_at_checked(given.at).ok_or(RadiusError::Malformed)?;
         let after = rest.get(given.value.len()..).ok_or(RadiusError::Malformed)?;
         let expected =
-            signature(&server.secret, &[packet.head, &self.authenticator, before, &[0; BLOCK], after])?;
+            signature(&server.secret, &[packet.head, &self.authenticator, before, &[0; BLOCK_LEN], after])?;
         if expected[..].ct_eq(given.value).into() { Ok(()) } else { Err(RadiusError::WrongSecret) }
     }
 }
 
-struct Packet<'d> {
+struct RadiusPacket<'d> {
     /// Code, identifier and length.
     head: &'d [u8; 4],
-    authenticator: &'d [u8; BLOCK],
+    authenticator: &'d [u8; BLOCK_LEN],
     body: &'d [u8],
-    attributes: Vec<Attribute<'d>>,
+    attributes: Vec<RadiusAttribute<'d>>,
 }
 
-struct Attribute<'d> {
+struct RadiusAttribute<'d> {
     kind: u8,
     /// Where its value begins in the body.
     at: usize,
     value: &'d [u8],
 }
 
-impl<'d> Packet<'d> {
+impl<'d> RadiusPacket<'d> {
     fn parse(datagram: &'d [u8]) -> Option<Self> {
         let (head @ [_, _, high, low], rest) = datagram.split_first_chunk::<4>()?;
         let (authenticator, rest) = rest.split_first_chunk()?;
         // Bytes beyond the length are padding.
-        let body = rest.get(..usize::from(u16::from_be_bytes([*high, *low])).checked_sub(HEADER)?)?;
+        let body = rest.get(..usize::from(u16::from_be_bytes([*high, *low])).checked_sub(HEADER_LEN)?)?;
         let mut attributes = Vec::new();
         let mut left = body;
         while !left.is_empty() {
             let ([kind, length], rest) = left.split_first_chunk::<2>()?;
             let (value, after) = rest.split_at_checked(usize::from(length.checked_sub(2)?))?;
-            attributes.push(Attribute { kind: *kind, at: body.len() - rest.len(), value });
+            attributes.push(RadiusAttribute { kind: *kind, at: body.len() - rest.len(), value });
             left = after;
         }
         Some(Self { head, authenticator, body, attributes })
@@ -128,20 +138,20 @@ impl<'d> Packet<'d> {
     }
 }
 
-fn signature(secret: &[u8], parts: &[&[u8]]) -> Result<[u8; BLOCK], RadiusError> {
-    let mut mac = Hmac::<Md5>::new_from_slice(secret).map_err(|_| RadiusError::DoesNotFit)?;
+fn signature(secret: &[u8], parts: &[&[u8]]) -> Result<[u8; BLOCK_LEN], RadiusError> {
+    let mut mac = Hmac::<Md5>::new_from_slice(secret).map_err(|_| RadiusError::InvalidLength)?;
     parts.iter().for_each(|part| mac.update(part));
     Ok(mac.finalize().into_bytes().into())
 }
 
 /// RFC 2865, section 5.2.
-fn hidden(password: &[u8], secret: &[u8], authenticator: [u8; BLOCK]) -> Result<Vec<u8>, RadiusError> {
-    if !(1..=LONGEST_PASSWORD).contains(&password.len()) {
-        return Err(RadiusError::DoesNotFit);
+fn hidden(password: &[u8], secret: &[u8], authenticator: [u8; BLOCK_LEN]) -> Result<Vec<u8>, RadiusError> {
+    if !(1..=MAX_PASSWORD_BYTES).contains(&password.len()) {
+        return Err(RadiusError::InvalidLength);
     }
     let mut hidden = Vec::new();
     let mut block = authenticator;
-    for piece in password.chunks(BLOCK) {
+    for piece in password.chunks(BLOCK_LEN) {
         block = Md5::new().chain_update(secret).chain_update(block).finalize().into();
         block.iter_mut().zip(piece).for_each(|(byte, clear)| *byte ^= clear);
         hidden.extend(block);

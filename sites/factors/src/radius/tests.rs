@@ -10,15 +10,15 @@ fn bytes(hex: &str) -> Vec<u8> {
     HEXLOWER.decode(hex.as_bytes()).unwrap()
 }
 
-fn server(secret: &str, accept_unsigned: bool) -> Server {
+fn server(secret: &str, accept_unsigned: bool) -> RadiusEndpoint {
     let address = "127.0.0.1:1812".parse().unwrap();
     let secret = Zeroizing::new(secret.into());
-    Server { address, secret, timeout: Span::seconds(1), accept_unsigned, pushes: false }
+    RadiusEndpoint { address, secret, timeout: Span::seconds(1), accept_unsigned, pushes: false }
 }
 
 fn request(user: &str, password: &str) -> Result<AccessRequest, RadiusError> {
     let password = Zeroizing::new(password.into());
-    let question = Question { user: user.into(), password, nas_identifier: "nas".into(), state: None };
+    let question = RadiusRequest { user: user.into(), password, nas_identifier: "nas".into(), state: None };
     AccessRequest::new(
         &question,
         b"xyzzy5461",
@@ -36,7 +36,7 @@ fn a_request_hides_the_password_as_the_standard_does_and_begins_with_its_signatu
 #[test]
 fn an_unsigned_answer_counts_only_where_that_is_allowed_and_only_with_the_right_secret() {
     let read = |server| request("nemo", "arctangent").unwrap().read(&bytes(ACCEPT), &server);
-    assert_eq!(read(server("xyzzy5461", true)).unwrap().verdict, Verdict::Accept);
+    assert_eq!(read(server("xyzzy5461", true)).unwrap().verdict, RadiusResponseCode::Accept);
     assert_eq!(read(server("xyzzy5461", false)), Err(RadiusError::Unsigned));
     assert_eq!(read(server("another", true)), Err(RadiusError::WrongSecret));
 }

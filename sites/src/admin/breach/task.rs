@@ -1,28 +1,28 @@
 //! The page of one bulk task: its progress, its users, and the buttons to approve and to stop it.
 
-use super::PART;
+use super::PAGE_PATH;
 use crate::admin::context::AdminContext;
-use crate::extract::Checked;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::staff::{fresh, not_permitted};
-use crate::view::{Page, render};
+use crate::staff::{not_permitted, reauthentication};
+use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::extract::{OriginalUri, Path};
 use axum::response::{IntoResponse, Redirect, Response};
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::bulk_task::{BulkStatus, BulkTask};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::BulkTaskId;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::text;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::profiles::bulk_task;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 
 /// The users on one page. Each costs a read in the directory.
-const ROWS: usize = 50;
+const PAGE_SIZE: usize = 50;
 
-pub(super) struct Summary {
+pub(super) struct BulkTaskSummary {
     pub(super) address: String,
     pub(super) task: BulkTask,
     pub(super) measures: String,
@@ -31,7 +31,7 @@ pub(super) struct Summary {
     decisions: Vec<(&'static str, String, String)>,
 }
 
-impl Summary {
+impl BulkTaskSummary {
     pub(super) fn of(ports: &Ports, id: BulkTaskId, task: &BulkTask) -> Self {
         let decisions = [
             ("Requested", Some(&task.requested)),
@@ -75,10 +75,10 @@ impl Summary {
 
 #[derive(Template)]
 #[template(path = "admin/breach_task.html")]
-struct TaskPage {
-    page: Page,
+struct BulkTaskPage {
+    page: PageLayout,
     part: &'static str,
-    summary: Summary,
+    summary: BulkTaskSummary,
     may_approve: bool,
     may_stop: bool,
     /// Whether the rows are the users with a problem.
@@ -92,18 +92,18 @@ struct TaskPage {
 
 #[derive(Template)]
 #[template(path = "admin/breach_progress.html")]
-struct Progress {
-    summary: Summary,
+struct ProgressFragment {
+    summary: BulkTaskSummary,
 }
 
 pub(super) fn address(id: BulkTaskId) -> String {
-    format!("{PART}/{id}")
+    format!("{PAGE_PATH}/{id}")
 }
 
-fn find<'s>(state: &'s State, id: &str) -> Result<(BulkTaskId, &'s BulkTask), Failure> {
+fn find<'s>(state: &'s RealmState, id: &str) -> Result<(BulkTaskId, &'s BulkTask), AppError> {
     let found = id.parse().ok().and_then(|id| Some((id, state.bulk_task(id)?)));
     let why = "This task does not exist. Tasks are deleted after a week; the audit and the history keep what it did.";
-    found.ok_or_else(|| Failure::new(ErrorCode::NotFound).saying(why))
+    found.ok_or_else(|| AppError::new(ErrorCode::NotFound).saying(why))
 }
 
 fn may_stop(context: &AdminContext, task: &BulkTask) -> bool {
@@ -118,33 +118,35 @@ pub(in crate::admin) async fn show(
     let ports = &context.app.ports;
     let state = ports.current().await?;
     let (id, task) = find(&state, &id)?;
-    let query = Form::parse(uri.query().unwrap_or("").as_bytes())?;
+    let query = FormData::parse(uri.query().unwrap_or("").as_bytes())?;
     let only_problems = query.text("only") == Some("problems");
     let first: usize = query.text("from").and_then(|from| from.parse().ok()).unwrap_or(0);
     let all: Vec<u32> =
         if only_problems { task.problems.keys().copied().collect() } else { (0..task.plan.users).collect() };
-    let places: Vec<u32> = all.iter().skip(first).take(ROWS).copied().collect();
+    let places: Vec<u32> = all.iter().skip(first).take(PAGE_SIZE).copied().collect();
     let names = bulk_task::names(ports, &state, id, task, &places).await?;
     let problems = places.iter().map(|place| task.problems.get(place).cloned().unwrap_or_default());
     let only = if only_problems { "only=problems&" } else { "" };
     let from = |first: usize| format!("{}?{only}from={first}", address(id));
-    let summary = Summary::of(ports, id, task);
+    let summary = BulkTaskSummary::of(ports, id, task);
     let may_approve = summary.status == BulkStatus::AwaitsApproval
         && context.rights.are_full()
         && task.requested.by != context.staff.actor();
-    if may_approve && let Some(sign_in) = fresh::before_form(&context.app, &context.visit, &context.staff) {
+    if may_approve
+        && let Some(sign_in) = reauthentication::before_form(&context.app, &context.visit, &context.staff)
+    {
         return Ok(sign_in);
     }
-    render(&TaskPage {
+    render(&BulkTaskPage {
         page: context.page("Bulk task")?,
-        part: PART,
+        part: PAGE_PATH,
         may_approve,
         may_stop: may_stop(&context, task),
         summary,
         only_problems,
         rows: names.into_iter().zip(problems).collect(),
-        earlier: (first > 0).then(|| from(first.saturating_sub(ROWS))),
-        later: Some(first.saturating_add(ROWS)).filter(|next| *next < all.len()).map(from),
+        earlier: (first > 0).then(|| from(first.saturating_sub(PAGE_SIZE))),
+        later: Some(first.saturating_add(PAGE_SIZE)).filter(|next| *next < all.len()).map(from),
     })
 }
 
@@ -156,13 +158,13 @@ pub(in crate::admin) async fn progress(
     let ports = &context.app.ports;
     let state = ports.current().await?;
     let (id, task) = find(&state, &id)?;
-    render(&Progress { summary: Summary::of(ports, id, task) })
+    render(&ProgressFragment { summary: BulkTaskSummary::of(ports, id, task) })
 }
 
 pub(in crate::admin) async fn approve(
     context: AdminContext,
     Path(id): Path<String>,
-    _: Checked,
+    _: CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let id = find(&*context.app.ports.current().await?, &id)?.0;
     bulk_task::approve(&context.app.ports, &context.staff, id).await?;
@@ -172,7 +174,7 @@ pub(in crate::admin) async fn approve(
 pub(in crate::admin) async fn stop(
     context: AdminContext,
     Path(id): Path<String>,
-    _: Checked,
+    _: CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let state = context.app.ports.current().await?;
     let (id, task) = find(&state, &id)?;

@@ -2,28 +2,28 @@
 //! module computes only positions and labels. The template draws them, and the style sheet colours them.
 
 use passquorum_domain::ports::{ClusterStatus, MemberStatus};
-use passquorum_domain::projections::findings::MemberStanding;
+use passquorum_domain::projections::findings::MemberHealth;
 use passquorum_domain::types::ids::NodeId;
 
 const MARGIN: usize = 12;
 /// The width of a member's box.
-pub const WIDTH: usize = 176;
+pub const BOX_WIDTH: usize = 176;
 /// The height of a member's box.
-pub const HEIGHT: usize = 92;
-pub const GAP: usize = 20;
-const FALL: usize = 64;
-const IN_A_ROW: usize = 4;
+pub const BOX_HEIGHT: usize = 92;
+pub const BOX_GAP: usize = 20;
+const LEADER_GAP: usize = 64;
+const BOXES_PER_ROW: usize = 4;
 /// How many characters of a name fit in a box.
-const LONGEST_NAME: usize = 17;
+const MAX_NAME_LEN: usize = 17;
 
 /// The diagram, in SVG user units.
-pub struct Picture {
+pub struct ClusterDiagram {
     pub width: usize,
     pub height: usize,
     /// The text alternative for screen readers.
     pub told: String,
     pub boxes: Vec<MemberBox>,
-    pub lines: Vec<Line>,
+    pub lines: Vec<DiagramEdge>,
 }
 
 pub struct MemberBox {
@@ -38,60 +38,60 @@ pub struct MemberBox {
 }
 
 /// A line from the leader to a member.
-pub struct Line {
+pub struct DiagramEdge {
     pub(crate) from: (usize, usize),
     pub(crate) to: (usize, usize),
     pub(crate) look: &'static str,
 }
 
-fn style(standing: MemberStanding) -> (&'static str, &'static str) {
+fn style(standing: MemberHealth) -> (&'static str, &'static str) {
     match standing {
-        MemberStanding::Leads => ("leads", "★"),
-        MemberStanding::Forsaken => ("bad", "!"),
-        MemberStanding::KeepsUp => ("good", "✓"),
-        MemberStanding::Behind(_) => ("warn", "!"),
-        MemberStanding::Silent => ("bad", "×"),
-        MemberStanding::Unknown => ("unknown", "?"),
+        MemberHealth::Leader => ("leads", "★"),
+        MemberHealth::LeaderWithoutQuorum => ("bad", "!"),
+        MemberHealth::InSync => ("good", "✓"),
+        MemberHealth::Lagging(_) => ("warn", "!"),
+        MemberHealth::Unresponsive => ("bad", "×"),
+        MemberHealth::Unknown => ("unknown", "?"),
     }
 }
 
-fn words(standing: MemberStanding) -> String {
+fn words(standing: MemberHealth) -> String {
     match standing {
-        MemberStanding::Behind(lag) => format!("{lag} entries behind"),
+        MemberHealth::Lagging(lag) => format!("{lag} entries behind"),
         other => other.as_str().to_owned(),
     }
 }
 
 fn shortened(name: &str) -> String {
-    match name.char_indices().nth(LONGEST_NAME) {
+    match name.char_indices().nth(MAX_NAME_LEN) {
         Some((end, _)) => format!("{}…", name.get(..end).unwrap_or(name)),
         None => name.to_owned(),
     }
 }
 
-impl Picture {
+impl ClusterDiagram {
     /// Whether the diagram is too wide to be legible on a phone, which then shows a part at a time.
     pub(crate) fn is_wide(&self) -> bool {
-        self.width > 2 * (WIDTH + GAP) + 2 * MARGIN
+        self.width > 2 * (BOX_WIDTH + BOX_GAP) + 2 * MARGIN
     }
 
     /// Lays out the diagram. `role_of` returns the label of a member's role.
     pub fn of(status: &ClusterStatus, role_of: impl Fn(NodeId) -> &'static str) -> Self {
         let (above, below): (Vec<_>, Vec<_>) = status.members.iter().partition(|member| member.leader);
-        let columns = below.len().clamp(1, IN_A_ROW);
-        let inner = columns * WIDTH + (columns - 1) * GAP;
+        let columns = below.len().clamp(1, BOXES_PER_ROW);
+        let inner = columns * BOX_WIDTH + (columns - 1) * BOX_GAP;
         let middle = MARGIN + inner / 2;
-        let floor = if above.is_empty() { MARGIN } else { MARGIN + HEIGHT + FALL };
+        let floor = if above.is_empty() { MARGIN } else { MARGIN + BOX_HEIGHT + LEADER_GAP };
         let mut picture = Self {
             width: inner + 2 * MARGIN,
-            height: floor + below.len().div_ceil(IN_A_ROW) * (HEIGHT + GAP),
+            height: floor + below.len().div_ceil(BOXES_PER_ROW) * (BOX_HEIGHT + BOX_GAP),
             told: String::new(),
             boxes: Vec::new(),
             lines: Vec::new(),
         };
         let mut told = Vec::new();
         let mut put = |member: &MemberStatus, x: usize, y: usize| {
-            let standing = MemberStanding::of(member, status);
+            let standing = MemberHealth::of(member, status);
             let (look, mark) = style(standing);
             let standing = words(standing);
             told.push(format!("{} {standing}", member.name));
@@ -108,19 +108,19 @@ impl Picture {
             look
         };
         for leader in &above {
-            put(leader, middle - WIDTH / 2, MARGIN);
+            put(leader, middle - BOX_WIDTH / 2, MARGIN);
         }
-        for (row, members) in below.chunks(IN_A_ROW).enumerate() {
-            let taken = members.len() * WIDTH + (members.len() - 1) * GAP;
+        for (row, members) in below.chunks(BOXES_PER_ROW).enumerate() {
+            let taken = members.len() * BOX_WIDTH + (members.len() - 1) * BOX_GAP;
             let left = middle - taken / 2;
-            let y = floor + row * (HEIGHT + GAP);
+            let y = floor + row * (BOX_HEIGHT + BOX_GAP);
             for (column, member) in members.iter().enumerate() {
-                let x = left + column * (WIDTH + GAP);
+                let x = left + column * (BOX_WIDTH + BOX_GAP);
                 let look = put(member, x, y);
                 if !above.is_empty() {
-                    let from = (middle, MARGIN + HEIGHT);
-                    let to = (x + WIDTH / 2, y);
-                    picture.lines.push(Line { from, to, look });
+                    let from = (middle, MARGIN + BOX_HEIGHT);
+                    let to = (x + BOX_WIDTH / 2, y);
+                    picture.lines.push(DiagramEdge { from, to, look });
                 }
             }
         }

@@ -1,11 +1,11 @@
 //! Changes the URL at which users and legacy clients reach a node. It is refused if another administrator changed it meanwhile.
 
-use super::PART;
+use super::PAGE_PATH;
 use crate::admin::context::AdminContext;
-use crate::admin::form::edit::Notice;
-use crate::extract::Checked;
+use crate::admin::form::edit::PageNotice;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render, render_as};
+use crate::view::{PageLayout, render, render_as};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::{IntoResponse, Redirect, Response};
@@ -14,14 +14,14 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::types::address::SiteUrl;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 
 #[derive(Template)]
 #[template(path = "admin/node_url.html")]
 struct NodeUrlPage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
+    notice: PageNotice,
     id: NodeId,
     name: String,
     present: String,
@@ -30,14 +30,14 @@ struct NodeUrlPage {
 }
 
 impl NodeUrlPage {
-    async fn of(context: &AdminContext, id: &str) -> Result<Self, Failure> {
+    async fn of(context: &AdminContext, id: &str) -> Result<Self, AppError> {
         let state = context.app.ports.current().await?;
         let node = id.parse().ok().and_then(|id| state.instance(NodeId(id))).filter(|node| node.is_active());
-        let node = node.ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+        let node = node.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
         Ok(Self {
             page: context.page("Change the URL of a node")?,
-            part: PART,
-            notice: Notice::None,
+            part: PAGE_PATH,
+            notice: PageNotice::None,
             id: node.id,
             name: node.name.clone(),
             present: node.site_url.clone(),
@@ -48,7 +48,7 @@ impl NodeUrlPage {
 
     fn stale(self) -> Result<Response, PageError> {
         let why = "Another administrator changed this URL in the meantime, so nothing was saved. Check the URL and change it again.";
-        render_as(StatusCode::CONFLICT, &Self { notice: Notice::Bad(why.to_owned()), ..self })
+        render_as(StatusCode::CONFLICT, &Self { notice: PageNotice::Error(why.to_owned()), ..self })
     }
 }
 
@@ -59,7 +59,7 @@ pub(crate) async fn show(context: AdminContext, Path(id): Path<String>) -> Resul
 pub(crate) async fn change(
     context: AdminContext,
     Path(id): Path<String>,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let typed = form.text("url").unwrap_or("").trim().to_owned();
     let page = NodeUrlPage { typed: typed.clone(), ..NodeUrlPage::of(&context, &id).await? };
@@ -82,7 +82,7 @@ pub(crate) async fn change(
     let detail = Some(context.app.ports.seal_detail(&note)?);
     let action = Action::SetSiteUrl { node, seen, url };
     match context.app.ports.commit_with(context.staff.actor(), action, detail).await {
-        Ok(_) => Ok(Redirect::to(&format!("{PART}?changed={node}")).into_response()),
+        Ok(_) => Ok(Redirect::to(&format!("{PAGE_PATH}?changed={node}")).into_response()),
         Err(failure) if failure.code == ErrorCode::ConditionFailed => {
             NodeUrlPage { typed, ..NodeUrlPage::of(&context, &id).await? }.stale()
         }

@@ -2,13 +2,13 @@
 
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::projections;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::bulk_task::BulkStatus;
 use passquorum_domain::types::time::{Span, Timestamp};
 
-const BACKUP_AGE: Span = Span::days(7);
+const MAX_BACKUP_AGE: Span = Span::days(7);
 
-pub(super) struct Advice {
+pub(super) struct DashboardAdvice {
     pub(super) what: String,
     /// What to do, as the text of the link.
     pub(super) remedy: &'static str,
@@ -17,13 +17,13 @@ pub(super) struct Advice {
 
 /// The most urgent first. `last_backup` is `None` if the history does not answer.
 pub(super) fn of(
-    state: &State,
+    state: &RealmState,
     config: &RealmConfig,
     now: Timestamp,
     last_backup: Option<Option<Timestamp>>,
-) -> Vec<Advice> {
+) -> Vec<DashboardAdvice> {
     let mut found = Vec::new();
-    let mut add = |what: String, remedy, link| found.push(Advice { what, remedy, link });
+    let mut add = |what: String, remedy, link| found.push(DashboardAdvice { what, remedy, link });
     if state.bulk_tasks().any(|(_, task)| task.status(now) == BulkStatus::AwaitsApproval) {
         add("A bulk task is awaiting approval.".to_owned(), "View the task", "/admin/breach");
     }
@@ -44,7 +44,7 @@ pub(super) fn of(
             );
         }
     }
-    if last_backup.is_some_and(|last| last.is_none_or(|at| now.since(at) > BACKUP_AGE)) {
+    if last_backup.is_some_and(|last| last.is_none_or(|at| now.since(at) > MAX_BACKUP_AGE)) {
         let what = "No backup was taken in the last 7 days. Run passquorum backup FILE on a voter.";
         add(what.to_owned(), "View the cluster", "/admin/nodes");
     }

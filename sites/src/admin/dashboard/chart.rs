@@ -4,17 +4,17 @@
 use passquorum_reports::Day;
 
 /// A chart's units: it is this high, and each day is a tenth of that wide.
-pub(super) const HEIGHT: u64 = 100;
+pub(super) const CHART_HEIGHT: u64 = 100;
 
 /// Columns, one for each day.
-pub(super) struct Chart {
+pub(super) struct ColumnChart {
     pub(super) title: &'static str,
     pub(super) values: Vec<(Day, u64)>,
     /// A value that a line across the chart marks.
     limit: Option<u64>,
 }
 
-pub(super) struct Column {
+pub(super) struct ChartColumn {
     pub(super) x: usize,
     pub(super) y: u64,
     pub(super) height: u64,
@@ -22,7 +22,7 @@ pub(super) struct Column {
     pub(super) value: u64,
 }
 
-impl Chart {
+impl ColumnChart {
     pub(super) fn new(title: &'static str, values: Vec<(Day, u64)>, limit: Option<u64>) -> Self {
         Self { title, values, limit }
     }
@@ -47,31 +47,32 @@ impl Chart {
     /// Rounds up, so that a single event shows beside thousands.
     fn height(&self, value: u64) -> u64 {
         let top = self.highest().max(self.limit.unwrap_or_default()).max(1);
-        u64::try_from((u128::from(value) * u128::from(HEIGHT)).div_ceil(u128::from(top))).unwrap_or(HEIGHT)
+        u64::try_from((u128::from(value) * u128::from(CHART_HEIGHT)).div_ceil(u128::from(top)))
+            .unwrap_or(CHART_HEIGHT)
     }
 
-    pub(super) fn columns(&self) -> Vec<Column> {
+    pub(super) fn columns(&self) -> Vec<ChartColumn> {
         let column = |(place, (day, value)): (usize, &(Day, u64))| {
             let height = self.height(*value);
-            Column { x: place * 10 + 1, y: HEIGHT - height, height, day: *day, value: *value }
+            ChartColumn { x: place * 10 + 1, y: CHART_HEIGHT - height, height, day: *day, value: *value }
         };
         self.values.iter().enumerate().map(column).filter(|column| column.value > 0).collect()
     }
 
     pub(super) fn limit_y(&self) -> Option<u64> {
-        self.limit.map(|limit| HEIGHT - self.height(limit))
+        self.limit.map(|limit| CHART_HEIGHT - self.height(limit))
     }
 }
 
 /// A part of the served users.
-pub(super) struct Share {
+pub(super) struct UserShare {
     pub(super) label: String,
     pub(super) users: u64,
     /// Rounded down, so that 100 means everybody.
     pub(super) percent: u64,
 }
 
-impl Share {
+impl UserShare {
     pub(super) fn new(label: impl ToString, users: u64, of: u64) -> Self {
         let percent = users.saturating_mul(100).checked_div(of).unwrap_or_default().min(100);
         Self { label: label.to_string(), users, percent }

@@ -1,25 +1,25 @@
 //! A workflow that is being edited. It exists only in the form: every button press sends all of it, and nothing is
 //! stored until it is saved.
 
-use super::{catalogue, hooks};
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::Input;
-use crate::admin::form::translations::Languages;
-use crate::admin::form::{custom, translations};
-use passquorum_domain::config::Problem;
-use passquorum_domain::mail::Notices;
-use passquorum_domain::policy::workflow::{Activity, CustomActivity, Workflow, WorkflowProblem};
+use super::{activity_inputs, hooks};
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::EditInput;
+use crate::admin::form::translations::TranslationLanguages;
+use crate::admin::form::{custom_activity, translations};
+use passquorum_domain::config::ConfigProblem;
+use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::policy::workflow::{Activity, CustomActivity, Workflow, WorkflowConfigError};
 use passquorum_sites_engine::activity;
 use uuid::Uuid;
 
 /// A workflow as the form holds it.
-pub struct Draft {
+pub struct WorkflowDraft {
     pub workflow: Workflow,
     /// What each of its activities was before it was edited, in their order.
     pub origins: Vec<ActivityOrigin>,
 }
 
-impl Draft {
+impl WorkflowDraft {
     /// The draft of a stored workflow, before any edit.
     pub fn of(workflow: Workflow) -> Self {
         let origins = workflow.activities.iter().map(ActivityOrigin::of).collect();
@@ -55,7 +55,7 @@ impl Draft {
 
 /// The button that an administrator pressed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Press {
+pub enum DesignerAction {
     /// Show the page again without a change.
     Show,
     /// Add the activity with this key at this index, or at the end.
@@ -71,10 +71,10 @@ pub enum Press {
     /// Preview one of its pages. Page 0 asks for the user name.
     Preview(usize),
     /// Start a dry run for a test user.
-    Rehearse,
+    DryRun,
 }
 
-impl Press {
+impl DesignerAction {
     fn adding(what: &str, place: Option<usize>) -> Option<Self> {
         let built_in = activity::blank(what).map(|blank| Self::Add(activity::key(&blank), place));
         built_in.or_else(|| what.parse().ok().map(|digest| Self::Copy(digest, place)))
@@ -94,7 +94,7 @@ impl Press {
             ("remove", [_]) => Self::Remove(place(0)?),
             ("save", []) => Self::Save,
             ("preview", [_]) => Self::Preview(place(0)?),
-            ("try", []) => Self::Rehearse,
+            ("try", []) => Self::DryRun,
             _ => return None,
         })
     }
@@ -109,17 +109,17 @@ pub struct ButtonEffect {
 }
 
 /// Applies a button press to the list of activities. Returns `None` if the list does not change.
-pub fn carry_out(draft: &mut Draft, press: Press) -> Option<ButtonEffect> {
+pub fn carry_out(draft: &mut WorkflowDraft, press: DesignerAction) -> Option<ButtonEffect> {
     let last = draft.workflow.activities.len();
     match press {
-        Press::Add(key, place) => Some(draft.add(activity::blank(key)?, place)),
-        Press::Move { from, to } if from < last && to < last && from != to => {
+        DesignerAction::Add(key, place) => Some(draft.add(activity::blank(key)?, place)),
+        DesignerAction::Move { from, to } if from < last && to < last && from != to => {
             let (moved, origin) = draft.take(from);
             let told = format!("Moved “{}” to position {} of {last}.", activity::label(&moved), to + 1);
             draft.put(to, moved, origin);
             Some(ButtonEffect { at: Some(to), told })
         }
-        Press::Remove(place) if place < last => {
+        DesignerAction::Remove(place) if place < last => {
             let (removed, _) = draft.take(place);
             Some(ButtonEffect { at: None, told: format!("Removed “{}”.", activity::label(&removed)) })
         }
@@ -133,24 +133,28 @@ pub(super) fn prefix(place: usize) -> String {
 }
 
 /// The inputs for the workflow as a whole.
-pub(super) fn about(workflow: &Workflow, languages: &Languages) -> Vec<Input> {
-    let mut inputs =
-        vec![Input::line("name", "Name", "The name that users see. 1 to 100 characters.", &workflow.name)];
+pub(super) fn about(workflow: &Workflow, languages: &TranslationLanguages) -> Vec<EditInput> {
+    let mut inputs = vec![EditInput::line(
+        "name",
+        "Name",
+        "The name that users see. 1 to 100 characters.",
+        &workflow.name,
+    )];
     inputs.extend(languages.lines("names", "Name", &workflow.names));
     let about = "Tells users what the workflow does.";
-    inputs.push(Input::line("description", "Description", about, &workflow.description));
+    inputs.push(EditInput::line("description", "Description", about, &workflow.description));
     inputs.extend(languages.lines("descriptions", "Description", &workflow.descriptions));
     let offered = "Otherwise no user can start it.";
-    inputs.push(Input::check("enabled", "Offered to users", offered, workflow.enabled));
-    inputs.push(Input::check(
+    inputs.push(EditInput::check("enabled", "Offered to users", offered, workflow.enabled));
+    inputs.push(EditInput::check(
         "hidden",
         "Hide it on the start page",
         "Users who have its URL can still start it.",
         workflow.hidden,
     ));
-    let told = TOLD.iter().find(|(_, notices, _)| *notices == workflow.notices);
-    let options = TOLD.map(|(key, _, label)| (key, label));
-    inputs.push(Input::choice(
+    let told = RECIPIENT_OPTIONS.iter().find(|(_, notices, _)| *notices == workflow.notices);
+    let options = RECIPIENT_OPTIONS.map(|(key, _, label)| (key, label));
+    inputs.push(EditInput::choice(
         "notices",
         "Email when it ends",
         "Replaces the setting of the policy.",
@@ -160,12 +164,12 @@ pub(super) fn about(workflow: &Workflow, languages: &Languages) -> Vec<Input> {
     inputs
 }
 
-const fn to(user: bool, administrators: bool) -> Option<Notices> {
-    Some(Notices { user, administrators })
+const fn to(user: bool, administrators: bool) -> Option<NoticeRecipients> {
+    Some(NoticeRecipients { user, administrators })
 }
 
 /// The options for who gets a mail when a workflow ends.
-const TOLD: [(&str, Option<Notices>, &str); 5] = [
+const RECIPIENT_OPTIONS: [(&str, Option<NoticeRecipients>, &str); 5] = [
     ("", None, "As set in the policy"),
     ("user", to(true, false), "The user"),
     ("administrators", to(false, true), "The administrators"),
@@ -174,12 +178,12 @@ const TOLD: [(&str, Option<Notices>, &str); 5] = [
 ];
 
 /// Reads the workflow from the form. It keeps the id and kind of `base`.
-pub(super) fn read(fields: &mut Fields, base: &Workflow) -> Draft {
+pub(super) fn read(fields: &mut FormReader, base: &Workflow) -> WorkflowDraft {
     let mut activities = Vec::new();
     let mut origins = Vec::new();
     while let Some(blank) = activity::blank(fields.raw(&format!("{}.kind", prefix(activities.len())))) {
         let at = prefix(activities.len());
-        let mut activity = catalogue::read(fields, &at, blank);
+        let mut activity = activity_inputs::read(fields, &at, blank);
         hooks::read(fields, &at, &mut activity);
         activities.push(activity);
         origins.push(ActivityOrigin::read(fields, &at));
@@ -196,41 +200,46 @@ pub(super) fn read(fields: &mut Fields, base: &Workflow) -> Draft {
         notices: read_notices(fields),
         activities,
     };
-    Draft { workflow, origins }
+    WorkflowDraft { workflow, origins }
 }
 
-fn read_notices(fields: &mut Fields) -> Option<Notices> {
+fn read_notices(fields: &mut FormReader) -> Option<NoticeRecipients> {
     let sent = fields.raw("notices").to_owned();
-    TOLD.iter().find(|(key, ..)| *key == sent).and_then(|(_, notices, _)| *notices)
+    RECIPIENT_OPTIONS.iter().find(|(key, ..)| *key == sent).and_then(|(_, notices, _)| *notices)
 }
 
 /// The problems of the list of activities, each mapped to its activity or to one of that activity's inputs.
-pub(super) fn problems(workflow: &Workflow) -> Vec<Problem> {
+pub(super) fn problems(workflow: &Workflow) -> Vec<ConfigProblem> {
     let of = |place: &usize, input: &str| format!("{}{input}", prefix(place.saturating_sub(1)));
-    let field = |problem: &WorkflowProblem| match problem {
-        WorkflowProblem::Empty | WorkflowProblem::NoAction => String::new(),
-        WorkflowProblem::ActsUnauthenticated(place)
-        | WorkflowProblem::NeedsPassword(place)
-        | WorkflowProblem::RestartsNothing(place) => of(place, ""),
-        WorkflowProblem::Unattainable(place) => of(place, ".needs.methods"),
-        WorkflowProblem::NothingToRegister(place) => of(place, ".least"),
-        WorkflowProblem::AgreementLength(place) => of(place, ".text"),
-        WorkflowProblem::CaptchaBounds(place) => of(place, ".difficulty"),
-        WorkflowProblem::NoChoice(place) => of(place, ".place.questions"),
-        WorkflowProblem::MailCodeBounds(place) => of(place, ".digits"),
-        WorkflowProblem::NothingToTurnOff(place) => of(place, ".offered.password"),
-        WorkflowProblem::AsksNothing(place) => of(place, ".ask"),
-        WorkflowProblem::Around(place) => of(place, ".around.script"),
-        WorkflowProblem::Custom(place, problem) => of(place, &custom::input_at(&problem.field())),
+    let field = |problem: &WorkflowConfigError| match problem {
+        WorkflowConfigError::Empty | WorkflowConfigError::NoAction => String::new(),
+        WorkflowConfigError::ActsUnauthenticated(place)
+        | WorkflowConfigError::NeedsPassword(place)
+        | WorkflowConfigError::RestartsNothing(place) => of(place, ""),
+        WorkflowConfigError::Unattainable(place) => of(place, ".needs.methods"),
+        WorkflowConfigError::NothingToRegister(place) => of(place, ".least"),
+        WorkflowConfigError::AgreementLength(place) => of(place, ".text"),
+        WorkflowConfigError::CaptchaBounds(place) => of(place, ".difficulty"),
+        WorkflowConfigError::NoChoice(place) => of(place, ".place.questions"),
+        WorkflowConfigError::MailCodeBounds(place) => of(place, ".digits"),
+        WorkflowConfigError::NothingToTurnOff(place) => of(place, ".offered.password"),
+        WorkflowConfigError::AsksNothing(place) => of(place, ".ask"),
+        WorkflowConfigError::InvalidHooks(place) => of(place, ".around.script"),
+        WorkflowConfigError::Custom(place, problem) => {
+            of(place, &custom_activity::input_at(&problem.field()))
+        }
     };
     let problems = workflow.problems();
-    problems.iter().map(|problem| Problem { field: field(problem), message: problem.to_string() }).collect()
+    problems
+        .iter()
+        .map(|problem| ConfigProblem { field: field(problem), message: problem.to_string() })
+        .collect()
 }
 
 /// Maps the configuration's problems with this workflow to the form's inputs. Skips those that [`problems`] reports.
-pub(super) fn located(found: Vec<Problem>, place: usize) -> Vec<Problem> {
+pub(super) fn located(found: Vec<ConfigProblem>, place: usize) -> Vec<ConfigProblem> {
     let own = format!(".workflows[{place}].");
-    let input = |problem: Problem| {
+    let input = |problem: ConfigProblem| {
         let Some((_, path)) = problem.field.split_once(&own) else { return Some(problem) };
         if path == "activities" {
             return None;
@@ -241,10 +250,10 @@ pub(super) fn located(found: Vec<Problem>, place: usize) -> Vec<Problem> {
                 path.replace("activities[", "a.").trim_end_matches(']').to_owned()
             }
             Some((place, "from")) => format!("a.{place}.from.mandatory"),
-            Some((place, input)) => format!("a.{place}.{}", custom::input_at(input)),
+            Some((place, input)) => format!("a.{place}.{}", custom_activity::input_at(input)),
             None => path.to_owned(),
         };
-        Some(Problem { field, ..problem })
+        Some(ConfigProblem { field, ..problem })
     };
     found.into_iter().filter_map(input).collect()
 }
@@ -276,7 +285,7 @@ impl ActivityOrigin {
     }
 
     /// Reads the origin from the form.
-    pub(super) fn read(fields: &Fields, at: &str) -> Self {
+    pub(super) fn read(fields: &FormReader, at: &str) -> Self {
         let was = fields.raw(&format!("{at}.was")).parse().ok();
         Self { was, only_here: fields.raw(&format!("{at}.for")) == ONLY_HERE }
     }

@@ -2,86 +2,87 @@
 //! step would show and what would be done. It reads the directory and writes an audit record, but changes and counts
 //! nothing else.
 
-use super::Subject;
+use super::DesignerContext;
 use crate::admin::context::AdminContext;
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::{Input, Lookup};
-use crate::admin::form::translations::Languages;
-use crate::admin::policy::PART;
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::{EditInput, LookupKind};
+use crate::admin::form::translations::TranslationLanguages;
+use crate::admin::policy::PAGE_PATH;
 use crate::page_error::PageError;
-use crate::view::{Page, render};
+use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::response::Response;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{LoginName, UserRecord};
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::{Activity, Workflow};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_sites_engine::app::script_runs::ScriptRun;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::{Texts, text};
-use passquorum_sites_engine::self_service::dry_run::{DryRunRequest, Tried, rehearse};
+use passquorum_sites_engine::self_service::dry_run::{DryRunRequest, DryRunStep, rehearse};
 use passquorum_sites_engine::users::UserMatch;
-use passquorum_sites_engine::visitor::step_form::{Field, InputKind, StepForm};
+use passquorum_sites_engine::visitor::step_form::{InputKind, StepField, StepForm};
 use passquorum_sites_engine::{activity, users};
 use std::sync::Arc;
 
 /// The field with the name of the test user.
-pub(super) const TESTER: &str = "tester";
+pub(super) const TEST_USER_FIELD: &str = "tester";
 
-const NOT_SERVED: &str = "This policy serves no user with this name.";
+const OUT_OF_SCOPE_MESSAGE: &str = "This policy serves no user with this name.";
 
 /// The field with the language in which to show the pages.
-const LANGUAGE: &str = "tester-language";
+const LANGUAGE_FIELD: &str = "tester-language";
 
 /// The inputs for the test user and the language.
-pub(super) fn inputs(languages: &Languages) -> Vec<Input> {
-    let name = Input::line(TESTER, "Test user", "Such as jdoe or CORP\\jdoe.", "").looking_up(Lookup::User);
+pub(super) fn inputs(languages: &TranslationLanguages) -> Vec<EditInput> {
+    let name = EditInput::line(TEST_USER_FIELD, "Test user", "Such as jdoe or CORP\\jdoe.", "")
+        .looking_up(LookupKind::User);
     let none = (String::new(), "Original texts".to_owned());
     let all: Vec<_> = std::iter::once(none).chain(languages.to_choose()).collect();
-    let language = Input::choice(LANGUAGE, "Language of the pages", "", "", &all);
+    let language = EditInput::choice(LANGUAGE_FIELD, "Language of the pages", "", "", &all);
     std::iter::once(name).chain(Some(language).filter(|_| all.len() > 1)).collect()
 }
 
 /// The texts in the language that was chosen.
-pub(super) fn spoken(context: &AdminContext, fields: &Fields) -> Option<Texts> {
-    context.app.locales().nearest(&fields.text(LANGUAGE).parse().ok()?)
+pub(super) fn spoken(context: &AdminContext, fields: &FormReader) -> Option<Texts> {
+    context.app.locales().nearest(&fields.text(LANGUAGE_FIELD).parse().ok()?)
 }
 
 #[derive(Template)]
 #[template(path = "admin/rehearsal.html")]
-struct RehearsalPage {
-    page: Page,
+struct WorkflowDryRunPage {
+    page: PageLayout,
     part: &'static str,
     path: String,
     carried: Vec<(String, String)>,
     typed: String,
-    found: Found,
+    found: DryRunLookup,
 }
 
 /// The result of looking up the name.
-enum Found {
+enum DryRunLookup {
     /// There is no single user to report on, for this reason.
-    NotOne(&'static str),
+    Unresolved(&'static str),
     /// Exactly one user.
-    One(Box<PersonReport>),
+    Resolved(Box<DryRunUserView>),
 }
 
 /// The result of the dry run for one user.
-struct PersonReport {
+struct DryRunUserView {
     dn: String,
     domain: String,
     /// The findings before the first step, each with whether it blocks the user.
     facts: Vec<(String, bool)>,
-    steps: Vec<Step>,
+    steps: Vec<DryRunStepRow>,
     mails: Vec<String>,
 }
 
 /// The description of one step.
-struct Step {
+struct DryRunStepRow {
     label: &'static str,
     reached: bool,
     left_out: bool,
@@ -95,17 +96,17 @@ struct Step {
 /// Shows the dry run of a draft. `config` already contains the draft.
 pub(super) async fn page(
     context: &AdminContext,
-    subject: &Subject,
+    subject: &DesignerContext,
     draft: &Workflow,
-    fields: &Fields,
+    fields: &FormReader,
     config: RealmConfig,
     name: LoginName,
 ) -> Result<Response, PageError> {
-    let typed = fields.text(TESTER);
+    let typed = fields.text(TEST_USER_FIELD);
     let found = found(context, subject, draft, Arc::new(config), spoken(context, fields), &name).await?;
-    let page = RehearsalPage {
+    let page = WorkflowDryRunPage {
         page: context.page(format!("Dry run of {}", draft.name))?,
-        part: PART,
+        part: PAGE_PATH,
         path: subject.path(),
         carried: super::carried(fields),
         typed,
@@ -116,17 +117,17 @@ pub(super) async fn page(
 
 async fn found(
     context: &AdminContext,
-    subject: &Subject,
+    subject: &DesignerContext,
     draft: &Workflow,
     config: Arc<RealmConfig>,
     texts: Option<Texts>,
     name: &LoginName,
-) -> Result<Found, Failure> {
+) -> Result<DryRunLookup, AppError> {
     let ports = &context.app.ports;
     let person = users::find(ports, &config, name).await?;
     let hash = match &person {
         UserMatch::One(ways) => Some(users::subject(ports, ways.user())?),
-        UserMatch::Nobody | UserMatch::Several => None,
+        UserMatch::NotFound | UserMatch::Ambiguous => None,
     };
     // Write the audit record before reading anything that only the user and their administrator may know.
     let note =
@@ -135,14 +136,14 @@ async fn found(
     ports.record(context.staff.actor(), event, hash, &note).await?;
     let (ways, hash) = match (person, hash) {
         (UserMatch::One(ways), Some(hash)) => (ways, hash),
-        _ if !context.rights.are_full() => return Ok(Found::NotOne(NOT_SERVED)),
-        (UserMatch::Several, _) => {
-            return Ok(Found::NotOne(
+        _ if !context.rights.are_full() => return Ok(DryRunLookup::Unresolved(OUT_OF_SCOPE_MESSAGE)),
+        (UserMatch::Ambiguous, _) => {
+            return Ok(DryRunLookup::Unresolved(
                 "More than one user has this name. A visitor would see the next steps, but could never pass them.",
             ));
         }
         _ => {
-            return Ok(Found::NotOne(
+            return Ok(DryRunLookup::Unresolved(
                 "No user in any domain has this name. A visitor would see the next steps, but could never pass them.",
             ));
         }
@@ -150,7 +151,7 @@ async fn found(
     let served = users::serving(&config, &ways).await?;
     // An administrator without the full role sees only the users whom this policy serves.
     if !context.rights.are_full() && served.is_none_or(|(policy, _)| policy.id != subject.policy.id) {
-        return Ok(Found::NotOne(NOT_SERVED));
+        return Ok(DryRunLookup::Unresolved(OUT_OF_SCOPE_MESSAGE));
     }
     let (serving, way) = served.map_or((None, &ways.first), |(policy, way)| (Some(policy), way));
     let record = &way.record;
@@ -176,7 +177,7 @@ async fn found(
             rehearse(&context.app, trial, &texts).await?
         }
     };
-    Ok(Found::One(Box::new(PersonReport {
+    Ok(DryRunLookup::Resolved(Box::new(DryRunUserView {
         dn: record.dn.to_string(),
         domain: connection.alias.clone(),
         facts,
@@ -188,12 +189,12 @@ async fn found(
 /// What is known before the first step.
 async fn facts(
     context: &AdminContext,
-    subject: &Subject,
+    subject: &DesignerContext,
     draft: &Workflow,
     serving: Option<&ManagementPolicy>,
     record: &UserRecord,
     hash: KeyedHash,
-) -> Result<Vec<(String, bool)>, Failure> {
+) -> Result<Vec<(String, bool)>, AppError> {
     let ports = &context.app.ports;
     let mut facts = vec![match serving {
         None => (
@@ -227,8 +228,8 @@ async fn facts(
     Ok(facts)
 }
 
-fn step(tried: Tried, record: &UserRecord) -> Step {
-    Step {
+fn step(tried: DryRunStep, record: &UserRecord) -> DryRunStepRow {
+    DryRunStepRow {
         label: activity::label(&tried.activity),
         reached: tried.reached,
         left_out: tried.left_out,
@@ -247,7 +248,7 @@ fn prints(run: &ScriptRun) -> impl Iterator<Item = String> {
 fn shown(form: StepForm) -> Vec<String> {
     let text = form.text.into_iter().flat_map(|paragraph| paragraph.lines());
     let fields = form.groups.into_iter().flat_map(|group| group.fields);
-    let field = |field: Field| match field.takes {
+    let field = |field: StepField| match field.takes {
         InputKind::Choice { options, .. } => {
             let options: Vec<_> = options.into_iter().map(|option| option.label).collect();
             Some(format!("Field: {} ({})", field.label, options.join(", ")))
@@ -269,9 +270,9 @@ fn shown(form: StepForm) -> Vec<String> {
 fn mails(
     config: &RealmConfig,
     policy: &ManagementPolicy,
-    own: Option<Notices>,
+    own: Option<NoticeRecipients>,
     record: &UserRecord,
-    steps: &[Tried],
+    steps: &[DryRunStep],
 ) -> Vec<String> {
     let notices = own.unwrap_or(policy.notices);
     let is_done = |activity: &Activity| activity.acts() || activity.command().is_some();

@@ -1,20 +1,20 @@
 //! Previews the draft's pages one at a time, as users will see them. The bar above the page carries the draft.
 
-use super::{Subject, dry_run};
+use super::{DesignerContext, dry_run};
 use crate::admin::context::AdminContext;
-use crate::admin::form::fields::Fields;
+use crate::admin::form::fields::FormReader;
 use crate::page_error::PageError;
 use crate::self_service::preview;
-use crate::view::Preview;
+use crate::view::PreviewBar;
 use axum::response::Response;
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_sites_engine::visitor::csrf;
 
 pub(super) fn page(
     context: &AdminContext,
-    subject: &Subject,
+    subject: &DesignerContext,
     draft: &Workflow,
-    fields: &Fields,
+    fields: &FormReader,
     number: usize,
 ) -> Result<Response, PageError> {
     let activities = subject.config.activities(&subject.policy, draft, context.app.ports.now());
@@ -22,7 +22,7 @@ pub(super) fn page(
     let of = preview::pages(draft);
     let number = number.min(of.saturating_sub(1));
     let press = |number: usize| format!("preview.{number}");
-    let bar = Preview {
+    let bar = PreviewBar {
         action: subject.path(),
         csrf: csrf::token(&context.app.ports, context.visit.browser)?,
         carried: super::carried(fields),

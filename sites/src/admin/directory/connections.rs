@@ -3,19 +3,19 @@
 use super::connection_form::{located, read, sections, under};
 use crate::admin::context::AdminContext;
 use crate::admin::form::confirm;
-use crate::admin::form::edit::{Edit, Editor, Notice, Verdict, saved};
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::{Input, Section};
-use crate::admin::form::upload::Upload;
+use crate::admin::form::edit::{EditForm, EditOutcome, PageNotice, SubmittedEdit, saved};
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::{EditInput, FormSection};
+use crate::admin::form::upload::MultipartForm;
 use crate::admin::passwords;
-use crate::extract::Checked;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render};
+use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
 use passquorum_domain::config::{
-    ConfigChange, ConnectionUse, DirectoryEndpoint, DomainConnection, Problem, RealmConfig,
+    ConfigChange, ConfigProblem, ConnectionUse, DirectoryEndpoint, DomainConnection, RealmConfig,
 };
 use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::policy::ManagementPolicy;
@@ -24,22 +24,22 @@ use passquorum_domain::ports::{CheckOutcome, ControllerCheck, DirectoryError, Pu
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_sites_engine::configuration::sealed_passwords;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::profiles::former_profiles;
 use std::collections::BTreeSet;
 
-const PART: &str = "/admin/connections";
+const PAGE_PATH: &str = "/admin/connections";
 
 #[derive(Template)]
 #[template(path = "admin/connections.html")]
-struct ListPage {
-    page: Page,
+struct ConnectionListPage {
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
-    rows: Vec<Row>,
+    notice: PageNotice,
+    rows: Vec<ConnectionRow>,
 }
 
-struct Row {
+struct ConnectionRow {
     id: ConnectionId,
     alias: String,
     kind: DirectoryKind,
@@ -48,7 +48,7 @@ struct Row {
     attribute: String,
 }
 
-impl From<&DomainConnection> for Row {
+impl From<&DomainConnection> for ConnectionRow {
     fn from(connection: &DomainConnection) -> Self {
         Self {
             id: connection.id,
@@ -66,9 +66,9 @@ impl From<&DomainConnection> for Row {
 
 pub(crate) async fn list(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let rows = config.connections.iter().map(Row::from).collect();
-    let notice = Notice::after(context.saved);
-    render(&ListPage { page: context.page("Domains")?, part: PART, notice, rows })
+    let rows = config.connections.iter().map(ConnectionRow::from).collect();
+    let notice = PageNotice::after(context.saved);
+    render(&ConnectionListPage { page: context.page("Domains")?, part: PAGE_PATH, notice, rows })
 }
 
 /// Links to where a connection is used.
@@ -84,10 +84,10 @@ fn uses(config: &RealmConfig, id: ConnectionId) -> Vec<(String, String)> {
         }
         ConnectionUse::Leavers => ("/admin/general".to_owned(), "Users who have left".to_owned()),
         ConnectionUse::Passwords => {
-            (passwords::PART.to_owned(), "Password policies and their controllers".to_owned())
+            (passwords::PAGE_PATH.to_owned(), "Password policies and their controllers".to_owned())
         }
         ConnectionUse::ConnectedSystem => (
-            format!("{}#systems", passwords::PART),
+            format!("{}#systems", passwords::PAGE_PATH),
             "A connected system gets passwords through it".to_owned(),
         ),
         ConnectionUse::StaffSignIn => ("/admin/factors".to_owned(), "Staff sign-in".to_owned()),
@@ -102,16 +102,16 @@ fn served(config: &RealmConfig, id: ConnectionId) -> Vec<(PolicyId, &str)> {
 }
 
 /// For a connection with several uses, the section that limits a change to some policies.
-fn for_one(config: &RealmConfig, id: ConnectionId) -> Option<Section> {
+fn for_one(config: &RealmConfig, id: ConnectionId) -> Option<FormSection> {
     let policies = served(config, id);
     if config.uses_of(id).len() < 2 || policies.is_empty() {
         return None;
     }
     let inputs = policies
         .into_iter()
-        .map(|(id, name)| Input::check(only(id), &format!("Only for the policy {name}"), "", false));
+        .map(|(id, name)| EditInput::check(only(id), &format!("Only for the policy {name}"), "", false));
     let note = "If you select nothing, the change applies everywhere. If you select policies, they get a copy of this connection with the values above. The copy needs another alias. The original does not change.";
-    Some(Section::new("Apply the change to", note, inputs.collect()))
+    Some(FormSection::new("Apply the change to", note, inputs.collect()))
 }
 
 fn only(policy: PolicyId) -> String {
@@ -125,7 +125,7 @@ async fn change(
     config: &RealmConfig,
     connection: DomainConnection,
     copied_for: &[PolicyId],
-) -> Result<(ConfigChange, Vec<Problem>), Failure> {
+) -> Result<(ConfigChange, Vec<ConfigProblem>), AppError> {
     let original = config.connection(connection.id).filter(|_| !copied_for.is_empty());
     let Some(original) = original else {
         return Ok((ConfigChange::PutConnection(Box::new(connection)), Vec::new()));
@@ -149,14 +149,14 @@ fn roles(label: &str) -> (String, String) {
     ("/admin/roles".to_owned(), label.to_owned())
 }
 
-pub(crate) fn editor(config: &RealmConfig, id: ConnectionId) -> Editor {
+pub(crate) fn editor(config: &RealmConfig, id: ConnectionId) -> EditForm {
     let present = config.connection(id);
-    let path = format!("{PART}/{id}");
+    let path = format!("{PAGE_PATH}/{id}");
     let mut sections = sections(present);
     sections.extend(for_one(config, id));
-    Editor {
+    EditForm {
         title: present.map_or("New domain".to_owned(), |connection| format!("Domain {}", connection.alias)),
-        part: PART,
+        part: PAGE_PATH,
         sections,
         related: uses(config, id),
         buttons: present
@@ -175,29 +175,29 @@ pub(crate) fn editor(config: &RealmConfig, id: ConnectionId) -> Editor {
 pub(crate) async fn new(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
     let id = ConnectionId(fresh_uuid(&*context.app.ports.entropy));
-    editor(&config, id).show(&context, config.revision, Notice::None)
+    editor(&config, id).show(&context, config.revision, PageNotice::None)
 }
 
 pub(crate) async fn show(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
-    show_with(&context, &id, Notice::after(context.saved)).await
+    show_with(&context, &id, PageNotice::after(context.saved)).await
 }
 
-async fn show_with(context: &AdminContext, id: &str, notice: Notice) -> Result<Response, PageError> {
+async fn show_with(context: &AdminContext, id: &str, notice: PageNotice) -> Result<Response, PageError> {
     let config = context.config().await?;
     let id = parse(id)?;
-    config.connection(id).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    config.connection(id).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
     editor(&config, id).show(context, config.revision, notice)
 }
 
-fn parse(id: &str) -> Result<ConnectionId, Failure> {
-    id.parse().map_err(|_| Failure::new(ErrorCode::NotFound))
+fn parse(id: &str) -> Result<ConnectionId, AppError> {
+    id.parse().map_err(|_| AppError::new(ErrorCode::NotFound))
 }
 
 /// Saves a new or an existing connection.
 pub(crate) async fn save(
     context: AdminContext,
     Path(id): Path<String>,
-    Upload(form): Upload,
+    MultipartForm(form): MultipartForm,
 ) -> Result<Response, PageError> {
     let id = parse(&id)?;
     let config = context.seen(&form).await?;
@@ -212,7 +212,7 @@ pub(crate) async fn save(
     // A form with invalid values is refused anyway, so it needs no copy.
     let copied_for = if fields.is_readable() { ticked.as_slice() } else { &[] };
     let (change, left) = change(&context, &config, connection, copied_for).await?;
-    let mut edit = Edit::new(&mut fields, change)?.merging();
+    let mut edit = SubmittedEdit::new(&mut fields, change)?.merging();
     edit.problems.extend(left);
     editor(&config, id).save(&context, &fields, edit, located).await
 }
@@ -221,12 +221,12 @@ pub(crate) async fn save(
 /// to a copy of the connection, for which the password is sealed again.
 async fn refuse_misdirected(
     context: &AdminContext,
-    fields: &mut Fields,
+    fields: &mut FormReader,
     connection: &DomainConnection,
-) -> Result<(), Failure> {
+) -> Result<(), AppError> {
     let state = context.app.ports.current().await?;
     let change = ConfigChange::PutConnection(Box::new(connection.clone()));
-    for Problem { field, message } in sealed_passwords::misdirected(&state, &change, &BTreeSet::new()) {
+    for ConfigProblem { field, message } in sealed_passwords::misdirected(&state, &change, &BTreeSet::new()) {
         fields.refuse(field.rsplit('.').next().unwrap_or(&field), &message);
     }
     Ok(())
@@ -236,12 +236,12 @@ async fn refuse_misdirected(
 pub(crate) async fn test(
     context: AdminContext,
     Path(id): Path<String>,
-    _: Checked,
+    _: CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let (checks, pushes) = match context.app.ports.directories.open(parse(&id)?).await {
         Ok(directory) => (directory.check_each().await, directory.pushes()),
         Err(error) => {
-            (vec![ControllerCheck { dc: error.dc.clone(), outcome: CheckOutcome::Fails(error) }], None)
+            (vec![ControllerCheck { dc: error.dc.clone(), outcome: CheckOutcome::Failed(error) }], None)
         }
     };
     show_with(&context, &id, verdict(&checks, pushes.as_ref())).await
@@ -275,50 +275,50 @@ fn told_of(error: &DirectoryError) -> String {
     format!("{}{code}", error.reason)
 }
 
-fn verdict(checks: &[ControllerCheck], pushes: Option<&PushReport>) -> Notice {
+fn verdict(checks: &[ControllerCheck], pushes: Option<&PushReport>) -> PageNotice {
     if checks.is_empty() {
-        return Notice::Bad("DNS lists no domain controller for this domain.".to_owned());
+        return PageNotice::Error("DNS lists no domain controller for this domain.".to_owned());
     }
     let told = checks.iter().map(|ControllerCheck { dc, outcome }| match outcome {
-        CheckOutcome::Serves => format!("{dc}: reachable, and it accepts the access account."),
-        CheckOutcome::NotAsked => format!("{dc}: not checked."),
-        CheckOutcome::Fails(error) => {
+        CheckOutcome::Healthy => format!("{dc}: reachable, and it accepts the access account."),
+        CheckOutcome::Skipped => format!("{dc}: not checked."),
+        CheckOutcome::Failed(error) => {
             format!("{dc}: {}. {}", told_of(error), error.reason.remedy())
         }
     });
     let told = told.chain(pushes.map(told_of_pushes)).collect::<Vec<_>>().join(" ");
     let are_pushed = pushes.is_none_or(|pushes| pushes.last.iter().all(|(_, last)| last.is_ok()));
-    if are_pushed && checks.iter().all(|check| check.outcome == CheckOutcome::Serves) {
-        Notice::Good(told)
+    if are_pushed && checks.iter().all(|check| check.outcome == CheckOutcome::Healthy) {
+        PageNotice::Success(told)
     } else {
-        Notice::Bad(told)
+        PageNotice::Error(told)
     }
 }
 
 pub(crate) async fn remove(
     context: AdminContext,
     Path(id): Path<String>,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let id = parse(&id)?;
     let config = context.config().await?;
-    let present = config.connection(id).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
-    let mut fields = Fields::new(form);
-    let edit = Edit::new(&mut fields, ConfigChange::RemoveConnection(id))?;
+    let present = config.connection(id).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
+    let mut fields = FormReader::new(form);
+    let edit = SubmittedEdit::new(&mut fields, ConfigChange::RemoveConnection(id))?;
     let note = format!("Removed domain {}", present.alias);
     match context.propose(&edit, &note).await? {
-        Verdict::Saved(revision) => Ok(saved(PART, revision)),
-        Verdict::Back => editor(&config, id).show(&context, config.revision, Notice::None),
-        Verdict::Unconfirmed(outlook) => {
-            let action = format!("{PART}/{id}/remove");
-            confirm::page(&context, PART, &action, &note, edit.base, outlook, fields.sent())
+        EditOutcome::Saved(revision) => Ok(saved(PAGE_PATH, revision)),
+        EditOutcome::Back => editor(&config, id).show(&context, config.revision, PageNotice::None),
+        EditOutcome::Unconfirmed(outlook) => {
+            let action = format!("{PAGE_PATH}/{id}/remove");
+            confirm::page(&context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
         }
-        Verdict::Invalid(problems) => {
+        EditOutcome::Invalid(problems) => {
             let problems: Vec<_> = problems.iter().map(ToString::to_string).collect();
             let why = format!("It is still in use, so it was not removed. {}.", problems.join("; "));
             editor(&config, id).refuse(&context, config.revision, why)
         }
-        Verdict::Stale(now) => {
+        EditOutcome::Stale(now) => {
             let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
             editor(&now, id).refuse(&context, now.revision, why)
         }

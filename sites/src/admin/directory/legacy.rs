@@ -2,39 +2,39 @@
 //! every service connection point, including foreign ones. Administrators can remove points here.
 
 use crate::admin::context::AdminContext;
-use crate::admin::form::edit::Notice;
-use crate::extract::Checked;
+use crate::admin::form::edit::PageNotice;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render_as};
+use crate::view::{PageLayout, render_as};
 use askama::Template;
 use axum::extract::Query;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::StatusCode;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::projections::points::{ListedPoint, Verdict};
+use passquorum_domain::projections::points::{ListedPoint, PointStatus};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::time::Span;
 use passquorum_sites_engine::configuration::legacy::{
-    self, LegacyError, MirrorReport, Rebuild, Removal, Unread,
+    self, DomainReadFailure, LegacyError, MirrorRebuild, MirrorReport, PointRemoval,
 };
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::text;
 use serde::Deserialize;
 
-const PART: &str = "/admin/directory";
+const PAGE_PATH: &str = "/admin/directory";
 
 #[derive(Template)]
 #[template(path = "admin/directory.html")]
 struct DirectoryPage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
+    notice: PageNotice,
     mirror: MirrorReport,
-    rows: Vec<Row>,
-    unread: Vec<Unread>,
+    rows: Vec<ConnectionPointRow>,
+    unread: Vec<DomainReadFailure>,
 }
 
-struct Row {
+struct ConnectionPointRow {
     domain: String,
     dn: DistinguishedName,
     urls: String,
@@ -43,7 +43,7 @@ struct Row {
     removable: bool,
 }
 
-impl From<ListedPoint> for Row {
+impl From<ListedPoint> for ConnectionPointRow {
     fn from(point: ListedPoint) -> Self {
         Self {
             age: point.age.map_or_else(
@@ -52,7 +52,7 @@ impl From<ListedPoint> for Row {
             ),
             urls: point.urls.join(" "),
             verdict: point.verdict.words(),
-            removable: !matches!(point.verdict, Verdict::Kept | Verdict::Stale),
+            removable: !matches!(point.verdict, PointStatus::Kept | PointStatus::Stale),
             domain: point.domain,
             dn: point.dn,
         }
@@ -70,45 +70,48 @@ pub(crate) async fn page(
     Query(query): Query<CompletedQuery>,
 ) -> Result<Response, PageError> {
     let notice = match query.done.as_deref() {
-        Some("removed") => Notice::Good("The service connection point was removed.".to_owned()),
-        Some("rebuilt") => {
-            Notice::Good("The container was removed. The leader creates it again within seconds.".to_owned())
-        }
-        _ => Notice::None,
+        Some("removed") => PageNotice::Success("The service connection point was removed.".to_owned()),
+        Some("rebuilt") => PageNotice::Success(
+            "The container was removed. The leader creates it again within seconds.".to_owned(),
+        ),
+        _ => PageNotice::None,
     };
     show(&context, StatusCode::OK, notice).await
 }
 
-async fn show(context: &AdminContext, status: StatusCode, notice: Notice) -> Result<Response, PageError> {
+async fn show(context: &AdminContext, status: StatusCode, notice: PageNotice) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let state = ports.current().await?;
     let mirror = legacy::mirror(ports, &state).await;
     let listing = legacy::points(ports, &state).await;
-    let rows = listing.points.into_iter().map(Row::from).collect();
+    let rows = listing.points.into_iter().map(ConnectionPointRow::from).collect();
     let page = context.page("Legacy clients")?;
-    render_as(status, &DirectoryPage { page, part: PART, notice, mirror, rows, unread: listing.unread })
+    render_as(status, &DirectoryPage { page, part: PAGE_PATH, notice, mirror, rows, unread: listing.unread })
 }
 
 fn done(what: &str) -> Response {
-    Redirect::to(&format!("{PART}?done={what}")).into_response()
+    Redirect::to(&format!("{PAGE_PATH}?done={what}")).into_response()
 }
 
 async fn refuse(context: &AdminContext, error: &LegacyError) -> Result<Response, PageError> {
     let why = format!("Nothing was removed: {error}. {}", error.code().remedy());
-    show(context, StatusCode::CONFLICT, Notice::Bad(why)).await
+    show(context, StatusCode::CONFLICT, PageNotice::Error(why)).await
 }
 
 /// Removes one service connection point.
-pub(crate) async fn remove(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+pub(crate) async fn remove(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     if form.text("sure") != Some("yes") {
         let why = "Nothing was removed: select the checkbox first.".to_owned();
-        return show(&context, StatusCode::UNPROCESSABLE_ENTITY, Notice::Bad(why)).await;
+        return show(&context, StatusCode::UNPROCESSABLE_ENTITY, PageNotice::Error(why)).await;
     }
     let dn = DistinguishedName::parse(form.text("dn").unwrap_or_default());
-    let dn = dn.map_err(|_| Failure::bad_input("The form does not name a service connection point."))?;
+    let dn = dn.map_err(|_| AppError::bad_input("The form does not name a service connection point."))?;
     let state = ports.current().await?;
-    let removal = match Removal::find(ports, &state, &dn).await {
+    let removal = match PointRemoval::find(ports, &state, &dn).await {
         Ok(removal) => removal,
         Err(error) => return refuse(&context, &error).await,
     };
@@ -121,10 +124,10 @@ pub(crate) async fn remove(context: AdminContext, Checked(form): Checked) -> Res
 }
 
 /// Removes the container, so that the leader creates it again.
-pub(crate) async fn rebuild(context: AdminContext, _: Checked) -> Result<Response, PageError> {
+pub(crate) async fn rebuild(context: AdminContext, _: CsrfCheckedForm) -> Result<Response, PageError> {
     let ports = &context.app.ports;
     let state = ports.current().await?;
-    let rebuild = match Rebuild::find(ports, &state).await {
+    let rebuild = match MirrorRebuild::find(ports, &state).await {
         Ok(rebuild) => rebuild,
         Err(error) => return refuse(&context, &error).await,
     };

@@ -1,31 +1,32 @@
 //! The form for one identity provider, which the realm reaches by OpenID Connect.
 
-use super::{PART, PartForm, Reading, editor, put, with_secret, without_secret};
-use crate::admin::form::described;
-use crate::admin::form::edit::Editor;
-use crate::admin::form::inputs::{Input, Section};
-use passquorum_domain::config::factors::{ClaimedGroup, FactorSettings, Issuer};
+use super::{FactorFormReader, FactorSettingsForm, PAGE_PATH, editor, put, with_secret, without_secret};
+use crate::admin::form::edit::EditForm;
+use crate::admin::form::inputs::{EditInput, FormSection};
+use crate::admin::form::setting_inputs;
+use passquorum_domain::config::factors::{ClaimedGroup, FactorSettings, OidcIssuer};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::settings::factors::{
-    ASSURANCE, CLAIMED_GROUPS, CLIENT_SECRET, GROUPS_CLAIM, ISSUER,
+    ASSURANCE_SETTINGS, CLAIMED_GROUPS, CLIENT_SECRET, GROUPS_CLAIM, ISSUER_SETTINGS,
 };
 use passquorum_sites_engine::configuration::settings::fields_of;
 use serde_json::json;
 
-const AT: &str = "issuer";
-const RETURN: &str = "At the provider, add each site URL followed by /openid/return as a redirect URI.";
-const STRENGTH: &str = "If the domain password alone signs a user in there, anyone who steals that password also passes this factor. \
+const FIELD_PREFIX: &str = "issuer";
+const REDIRECT_URI_HINT: &str =
+    "At the provider, add each site URL followed by /openid/return as a redirect URI.";
+const STRENGTH_HINT: &str = "If the domain password alone signs a user in there, anyone who steals that password also passes this factor. \
     Require a strong sign-in, or state why none is needed.";
-const UNASSURED: &str =
+const NO_ASSURANCE_MESSAGE: &str =
     "enter the values that show a strong sign-in, or select one of the two checkboxes below";
 /// Stands between a value of the claim and its group. Both may contain `=`.
-const ARROW: &str = "->";
+const MAPPING_SEPARATOR: &str = "->";
 
 pub(super) struct IssuerForm {
-    issuer: Issuer,
+    issuer: OidcIssuer,
     /// Its index among the stored issuers.
     place: Option<usize>,
 }
@@ -45,61 +46,71 @@ impl IssuerForm {
         Some(Self { issuer: issuer.clone(), place: Some(place) })
     }
 
-    fn groups(&self, connection: &DomainConnection) -> Input {
+    fn groups(&self, connection: &DomainConnection) -> EditInput {
         let groups = self.issuer.groups.iter().filter(|group| group.connection == connection.id);
-        let lines = groups.map(|group| format!("{} {ARROW} {}", group.value, group.group));
+        let lines = groups.map(|group| format!("{} {MAPPING_SEPARATOR} {}", group.value, group.group));
         let label = format!("{}, in {}", CLAIMED_GROUPS.label, connection.alias);
-        Input::lines(groups_of(connection.id), &label, CLAIMED_GROUPS.hint, lines)
+        EditInput::lines(groups_of(connection.id), &label, CLAIMED_GROUPS.hint, lines)
             .saying("One per line, such as admins -> CN=Admins,DC=corp,DC=example.")
     }
 }
 
 fn groups_of(connection: ConnectionId) -> String {
-    format!("{AT}.{}.{connection}", CLAIMED_GROUPS.field)
+    format!("{FIELD_PREFIX}.{}.{connection}", CLAIMED_GROUPS.field)
 }
 
 fn claimed_group(line: &str, connection: ConnectionId) -> Result<ClaimedGroup, String> {
-    let (value, group) =
-        line.split_once(ARROW).ok_or_else(|| format!("lacks {ARROW} between value and group"))?;
+    let (value, group) = line
+        .split_once(MAPPING_SEPARATOR)
+        .ok_or_else(|| format!("lacks {MAPPING_SEPARATOR} between value and group"))?;
     let group = DistinguishedName::parse(group.trim()).map_err(|error| format!("names no group: {error}"))?;
     Ok(ClaimedGroup { value: value.trim().to_owned(), connection, group })
 }
 
-impl PartForm for IssuerForm {
-    fn editor(&self, config: &RealmConfig) -> Editor {
+impl FactorSettingsForm for IssuerForm {
+    fn editor(&self, config: &RealmConfig) -> EditForm {
         let issuer = &self.issuer;
         let mut values = fields_of(issuer);
         if self.place.is_none() {
             values.remove("url");
         }
-        let mut client = with_secret(AT, ISSUER, &CLIENT_SECRET, &values);
-        client.extend(issuer.secret.as_ref().map(|_| without_secret(AT)));
-        let mut groups = described::inputs(AT, &[GROUPS_CLAIM], issuer);
+        let mut client = with_secret(FIELD_PREFIX, ISSUER_SETTINGS, &CLIENT_SECRET, &values);
+        client.extend(issuer.secret.as_ref().map(|_| without_secret(FIELD_PREFIX)));
+        let mut groups = setting_inputs::inputs(FIELD_PREFIX, &[GROUPS_CLAIM], issuer);
         groups.extend(config.user_connections().map(|connection| self.groups(connection)));
         let sections = vec![
-            Section::new("OpenID Connect", RETURN, client),
-            Section::new("Sign-in strength", STRENGTH, described::inputs(AT, ASSURANCE, issuer)),
-            Section::new("Staff roles", "This applies only if staff sign in at this provider.", groups),
+            FormSection::new("OpenID Connect", REDIRECT_URI_HINT, client),
+            FormSection::new(
+                "Sign-in strength",
+                STRENGTH_HINT,
+                setting_inputs::inputs(FIELD_PREFIX, ASSURANCE_SETTINGS, issuer),
+            ),
+            FormSection::new("Staff roles", "This applies only if staff sign in at this provider.", groups),
         ];
         if self.place.is_none() {
-            return editor("New identity provider", format!("{PART}/new-issuer"), sections);
+            return editor("New identity provider", format!("{PAGE_PATH}/new-issuer"), sections);
         }
-        let action = format!("{PART}/issuer-{}", issuer.name);
+        let action = format!("{PAGE_PATH}/issuer-{}", issuer.name);
         let buttons = vec![(format!("{action}/remove"), "Remove this identity provider", true)];
-        Editor { buttons, ..editor(format!("Identity provider {}", issuer.name), action, sections) }
+        EditForm { buttons, ..editor(format!("Identity provider {}", issuer.name), action, sections) }
     }
 
-    fn read(&self, reading: &mut Reading, config: &RealmConfig, next: &mut FactorSettings) {
+    fn read(&self, reading: &mut FactorFormReader, config: &RealmConfig, next: &mut FactorSettings) {
         let fields = &mut reading.fields;
-        let read = described::read(fields, AT, &[ISSUER, ASSURANCE, &[GROUPS_CLAIM]].concat(), &self.issuer);
+        let read = setting_inputs::read(
+            fields,
+            FIELD_PREFIX,
+            &[ISSUER_SETTINGS, ASSURANCE_SETTINGS, &[GROUPS_CLAIM]].concat(),
+            &self.issuer,
+        );
         // Below feature level 8 the realm cannot store any of the three.
         if self.place.is_none() && read.lacks_assurance() && reading.level >= FeatureLevel::EIGHTH {
-            fields.refuse(&format!("{AT}.assurance_values"), UNASSURED);
+            fields.refuse(&format!("{FIELD_PREFIX}.assurance_values"), NO_ASSURANCE_MESSAGE);
         }
         let groups = config.user_connections().flat_map(|connection| {
             fields.read_lines(&groups_of(connection.id), |line| claimed_group(line, connection.id))
         });
-        let index = put(&mut next.issuers, self.place, Issuer { groups: groups.collect(), ..read });
-        reading.secret(format!("issuers[{index}]"), AT, &CLIENT_SECRET);
+        let index = put(&mut next.issuers, self.place, OidcIssuer { groups: groups.collect(), ..read });
+        reading.secret(format!("issuers[{index}]"), FIELD_PREFIX, &CLIENT_SECRET);
     }
 }

@@ -1,26 +1,26 @@
 //! The page on which an administrator gives another member of staff a passcode, with which they register a factor.
 
 use crate::admin::context::AdminContext;
-use crate::extract::Checked;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render_as};
+use crate::view::{PageLayout, render_as};
 use askama::Template;
 use axum::response::Response;
 use http::StatusCode;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::text;
 use passquorum_sites_engine::profiles::user_methods::{self, UserPasscode};
 
-pub(crate) const PATH: &str = "/admin/factors/passcode";
-const LIFE: Span = Span::hours(24);
+pub(crate) const PAGE_PATH: &str = "/admin/factors/passcode";
+const PASSCODE_TTL: Span = Span::hours(24);
 
 #[derive(Template)]
 #[template(path = "admin/staff_passcode.html")]
 struct PasscodePage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
     name: String,
     result: Option<Result<UserPasscode, String>>,
@@ -34,7 +34,7 @@ fn page(
     let status =
         if matches!(result, Some(Err(_))) { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
     let page = context.page("Passcode for staff")?;
-    let name = name.chars().take(LoginName::MAX).collect();
+    let name = name.chars().take(LoginName::MAX_LEN).collect();
     render_as(status, &PasscodePage { page, part: "/admin/factors", name, result })
 }
 
@@ -42,13 +42,17 @@ pub(crate) async fn show(context: AdminContext) -> Result<Response, PageError> {
     page(&context, "", None)
 }
 
-pub(crate) async fn assign(context: AdminContext, Checked(form): Checked) -> Result<Response, PageError> {
+pub(crate) async fn assign(
+    context: AdminContext,
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Response, PageError> {
     let typed = form.text("name").unwrap_or("").trim();
     let assigned = match LoginName::parse(typed) {
         Ok(name) => {
-            user_methods::assign_passcode(&context.app.ports, &context.staff.actor(), &name, LIFE).await
+            user_methods::assign_passcode(&context.app.ports, &context.staff.actor(), &name, PASSCODE_TTL)
+                .await
         }
-        Err(_) => Err(Failure::bad_input(text::NAME_INVALID)),
+        Err(_) => Err(AppError::bad_input(text::NAME_INVALID)),
     };
     match assigned {
         Ok(passcode) => page(&context, "", Some(Ok(passcode))),

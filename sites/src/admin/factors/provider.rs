@@ -1,23 +1,26 @@
 //! The form for one provider of text messages, calls or push notifications.
 
-use super::{PART, PartForm, Reading, editor, put, with_secret, without_secret};
-use crate::admin::form::described;
-use crate::admin::form::edit::Editor;
-use crate::admin::form::inputs::{Control, Section};
+use super::{FactorFormReader, FactorSettingsForm, PAGE_PATH, editor, put, with_secret, without_secret};
+use crate::admin::form::edit::EditForm;
+use crate::admin::form::inputs::{FormSection, InputControl};
+use crate::admin::form::setting_inputs;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::config::factors::{FactorSettings, Provider, ProviderRequest, ProviderTemplate};
+use passquorum_domain::config::factors::{
+    FactorSettings, MessageProvider, ProviderRequest, ProviderTemplate,
+};
 use passquorum_sites_engine::configuration::settings::factors::{
-    CODES, COUNTRY_CODE, PASSWORD, PROVIDER, RECIPIENTS, REQUEST,
+    CODE_SETTINGS, COUNTRY_CODE, PROVIDER_PASSWORD, PROVIDER_SETTINGS, RECIPIENT_SETTINGS, REQUEST_SETTINGS,
 };
 
-const AT: &str = "provider";
+const FIELD_PREFIX: &str = "provider";
 
-const START: &str = "It sends the message, places the call or pushes the notification. Leave the address empty if users read the code from a token. Requests may also contain %CODE%, %REQUESTID%, and %NUMBER%: two digits that the page shows too.";
-const POLL: &str = "It asks whether the user has approved. Leave the address empty if users type a code.";
-const CHECK: &str = "It checks a code that the provider generated. Leave the address empty if this service generates the code.";
+const START_HINT: &str = "It sends the message, places the call or pushes the notification. Leave the address empty if users read the code from a token. Requests may also contain %CODE%, %REQUESTID%, and %NUMBER%: two digits that the page shows too.";
+const POLL_HINT: &str =
+    "It asks whether the user has approved. Leave the address empty if users type a code.";
+const CHECK_HINT: &str = "It checks a code that the provider generated. Leave the address empty if this service generates the code.";
 
 pub(super) struct ProviderForm {
-    provider: Provider,
+    provider: MessageProvider,
     /// Its index among the stored providers.
     place: Option<usize>,
 }
@@ -27,7 +30,7 @@ impl ProviderForm {
     pub(super) fn new(key: Option<&str>) -> Option<Self> {
         let provider = match ProviderTemplate::ALL.into_iter().find(|template| Some(template.key()) == key) {
             Some(template) => template.provider(template.key().parse().ok()?),
-            None => Provider {
+            None => MessageProvider {
                 start: ProviderRequest::default(),
                 basic_authentication: false,
                 ..ProviderTemplate::TwilioSms.provider("sms".parse().ok()?)
@@ -43,52 +46,63 @@ impl ProviderForm {
     }
 }
 
-impl PartForm for ProviderForm {
-    fn editor(&self, _: &RealmConfig) -> Editor {
+impl FactorSettingsForm for ProviderForm {
+    fn editor(&self, _: &RealmConfig) -> EditForm {
         let provider = &self.provider;
-        let mut account = with_secret(AT, PROVIDER, &PASSWORD, provider);
-        account.extend(provider.password.as_ref().map(|_| without_secret(AT)));
-        let mut recipients = described::inputs(AT, RECIPIENTS, provider);
+        let mut account = with_secret(FIELD_PREFIX, PROVIDER_SETTINGS, &PROVIDER_PASSWORD, provider);
+        account.extend(provider.password.as_ref().map(|_| without_secret(FIELD_PREFIX)));
+        let mut recipients = setting_inputs::inputs(FIELD_PREFIX, RECIPIENT_SETTINGS, provider);
         let code = provider.country_code.map(|code| code.to_string()).unwrap_or_default();
-        recipients.push(described::own(AT, &COUNTRY_CODE, Control::Number(code)));
+        recipients.push(setting_inputs::own(FIELD_PREFIX, &COUNTRY_CODE, InputControl::Number(code)));
         let request = |title: &str, note: &str, field: &str, request: Option<&ProviderRequest>| {
-            let inputs = described::inputs(&format!("{AT}.{field}"), REQUEST, &request);
-            Section::new(title, note, inputs).only_with(format!("{AT}.{field}.url"))
+            let inputs =
+                setting_inputs::inputs(&format!("{FIELD_PREFIX}.{field}"), REQUEST_SETTINGS, &request);
+            FormSection::new(title, note, inputs).only_with(format!("{FIELD_PREFIX}.{field}.url"))
         };
         let sections = vec![
-            Section::new("Provider", "", account),
-            Section::new("Recipients", "", recipients),
-            Section::new("Codes", "", described::inputs(AT, CODES, provider)),
-            request("Request that starts a verification", START, "start", Some(&provider.start)),
-            request("Request for the approval", POLL, "poll", provider.poll.as_ref()),
-            request("Request that checks a code", CHECK, "check", provider.check.as_ref()),
+            FormSection::new("Provider", "", account),
+            FormSection::new("Recipients", "", recipients),
+            FormSection::new("Codes", "", setting_inputs::inputs(FIELD_PREFIX, CODE_SETTINGS, provider)),
+            request("Request that starts a verification", START_HINT, "start", Some(&provider.start)),
+            request("Request for the approval", POLL_HINT, "poll", provider.poll.as_ref()),
+            request("Request that checks a code", CHECK_HINT, "check", provider.check.as_ref()),
         ];
         if self.place.is_none() {
-            return editor("New provider", format!("{PART}/new-provider"), sections);
+            return editor("New provider", format!("{PAGE_PATH}/new-provider"), sections);
         }
-        let action = format!("{PART}/provider-{}", provider.name);
+        let action = format!("{PAGE_PATH}/provider-{}", provider.name);
         let buttons = vec![(format!("{action}/remove"), "Remove this provider", true)];
-        Editor { buttons, ..editor(format!("Provider {}", provider.name), action, sections) }
+        EditForm { buttons, ..editor(format!("Provider {}", provider.name), action, sections) }
     }
 
-    fn read(&self, reading: &mut Reading, _: &RealmConfig, next: &mut FactorSettings) {
+    fn read(&self, reading: &mut FactorFormReader, _: &RealmConfig, next: &mut FactorSettings) {
         let fields = &mut reading.fields;
         let present = &self.provider;
         let mut request = |field: &str, present: Option<&ProviderRequest>| {
-            described::read(fields, &format!("{AT}.{field}"), REQUEST, &present.cloned().unwrap_or_default())
+            setting_inputs::read(
+                fields,
+                &format!("{FIELD_PREFIX}.{field}"),
+                REQUEST_SETTINGS,
+                &present.cloned().unwrap_or_default(),
+            )
         };
         let is_wanted = |request: &ProviderRequest| !request.url.is_empty();
-        let provider = Provider {
+        let provider = MessageProvider {
             start: request("start", Some(&present.start)),
             poll: Some(request("poll", present.poll.as_ref())).filter(is_wanted),
             check: Some(request("check", present.check.as_ref())).filter(is_wanted),
-            country_code: fields.optional_number(&format!("{AT}.{}", COUNTRY_CODE.field)),
-            ..described::read(fields, AT, &[PROVIDER, RECIPIENTS, CODES].concat(), present)
+            country_code: fields.optional_number(&format!("{FIELD_PREFIX}.{}", COUNTRY_CODE.field)),
+            ..setting_inputs::read(
+                fields,
+                FIELD_PREFIX,
+                &[PROVIDER_SETTINGS, RECIPIENT_SETTINGS, CODE_SETTINGS].concat(),
+                present,
+            )
         };
         if provider.has_too_many_digits() {
-            fields.refuse(&format!("{AT}.digits"), "TeleSign takes at most 7 digits for a call");
+            fields.refuse(&format!("{FIELD_PREFIX}.digits"), "TeleSign takes at most 7 digits for a call");
         }
         let index = put(&mut next.providers, self.place, provider);
-        reading.secret(format!("providers[{index}]"), AT, &PASSWORD);
+        reading.secret(format!("providers[{index}]"), FIELD_PREFIX, &PROVIDER_PASSWORD);
     }
 }

@@ -1,23 +1,27 @@
 //! The form for the addresses of the sites and the domain of passkeys.
 
-use super::{PART, PartForm, Reading, editor};
-use crate::admin::form::described;
-use crate::admin::form::edit::Editor;
-use crate::admin::form::inputs::Section;
+use super::{FactorFormReader, FactorSettingsForm, PAGE_PATH, editor};
+use crate::admin::form::edit::EditForm;
+use crate::admin::form::inputs::FormSection;
+use crate::admin::form::setting_inputs;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::FactorSettings;
-use passquorum_sites_engine::configuration::settings::factors::SITES;
+use passquorum_sites_engine::configuration::settings::factors::SITE_SETTINGS;
 
 pub(super) struct SitesForm;
 
-impl PartForm for SitesForm {
-    fn editor(&self, config: &RealmConfig) -> Editor {
+impl FactorSettingsForm for SitesForm {
+    fn editor(&self, config: &RealmConfig) -> EditForm {
         let note = "Enter the load balancer's URL, not those of individual nodes.";
-        let section = Section::new("Addresses", note, described::inputs("", SITES, &config.general.factors));
-        editor("Sites and passkeys", format!("{PART}/sites"), vec![section])
+        let section = FormSection::new(
+            "Addresses",
+            note,
+            setting_inputs::inputs("", SITE_SETTINGS, &config.general.factors),
+        );
+        editor("Sites and passkeys", format!("{PAGE_PATH}/sites"), vec![section])
     }
 
-    fn read(&self, reading: &mut Reading, _: &RealmConfig, next: &mut FactorSettings) {
-        *next = described::read(&mut reading.fields, "", SITES, &*next);
+    fn read(&self, reading: &mut FactorFormReader, _: &RealmConfig, next: &mut FactorSettings) {
+        *next = setting_inputs::read(&mut reading.fields, "", SITE_SETTINGS, &*next);
     }
 }

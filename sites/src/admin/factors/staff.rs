@@ -1,68 +1,78 @@
 //! The form for the sign-in of staff, and the warnings to an administrator who may lock themselves out.
 
-use super::{PART, PartForm, Reading, editor};
-use crate::admin::form::edit::Editor;
+use super::{FactorFormReader, FactorSettingsForm, PAGE_PATH, editor};
+use crate::admin::form::edit::EditForm;
 use crate::admin::form::groups::{group_inputs, read_groups};
-use crate::admin::form::inputs::Section;
-use crate::admin::form::{checkboxes, described};
+use crate::admin::form::inputs::FormSection;
+use crate::admin::form::{checkboxes, setting_inputs};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::{FactorSettings, KerberosDomain, StaffSignIn};
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_sites_engine::configuration::settings::factors::{
-    BULK_APPROVAL, EMERGENCY, FIRST_FACTOR, FRESH_FOR, KERBEROS, ROLES, SECOND_FACTORS, STAFF_ISSUERS, WAYS,
+    BULK_APPROVAL, EMERGENCY_GROUPS, FIRST_FACTOR, KERBEROS_SIGN_IN, REAUTH_INTERVAL, SECOND_FACTOR_ROLES,
+    SECOND_FACTORS, SIGN_IN_METHODS, STAFF_ISSUERS,
 };
 
-const AT: &str = "staff";
-const EMERGENCY_AT: &str = "staff.emergency";
+const FIELD_PREFIX: &str = "staff";
+const EMERGENCY_PREFIX: &str = "staff.emergency";
 
-pub(super) struct SignIn;
+pub(super) struct StaffSignInForm;
 
 fn kerberos(staff: &StaffSignIn) -> Vec<ConnectionId> {
     staff.kerberos.iter().map(|domain| domain.connection).collect()
 }
 
-impl PartForm for SignIn {
-    fn editor(&self, config: &RealmConfig) -> Editor {
+impl FactorSettingsForm for StaffSignInForm {
+    fn editor(&self, config: &RealmConfig) -> EditForm {
         let settings = &config.general.factors;
         let staff = &settings.staff;
         let issuers = settings.issuers.iter().map(|issuer| (issuer.name.clone(), issuer.label.clone()));
         let domains = config.windows_domains().map(|connection| (connection.id, connection.alias.clone()));
-        let mut ways = checkboxes::inputs(AT, &STAFF_ISSUERS, issuers, &staff.issuers);
-        ways.extend(checkboxes::inputs(AT, &KERBEROS, domains, &kerberos(staff)));
-        ways.extend(described::inputs(AT, WAYS, staff));
+        let mut ways = checkboxes::inputs(FIELD_PREFIX, &STAFF_ISSUERS, issuers, &staff.issuers);
+        ways.extend(checkboxes::inputs(FIELD_PREFIX, &KERBEROS_SIGN_IN, domains, &kerberos(staff)));
+        ways.extend(setting_inputs::inputs(FIELD_PREFIX, SIGN_IN_METHODS, staff));
         let factors = checkboxes::factors(settings, &staff.second_factors);
         let sections = vec![
-            Section::new("Ways to sign in", "They apply to the Admin site and the Helpdesk site.", ways),
-            Section::new(
-                EMERGENCY.label,
-                EMERGENCY.hint,
-                group_inputs(EMERGENCY_AT, config, &staff.emergency),
+            FormSection::new("Ways to sign in", "They apply to the Admin site and the Helpdesk site.", ways),
+            FormSection::new(
+                EMERGENCY_GROUPS.label,
+                EMERGENCY_GROUPS.hint,
+                group_inputs(EMERGENCY_PREFIX, config, &staff.emergency),
             ),
-            Section::new(ROLES.label, ROLES.hint, described::inputs(AT, &[ROLES, FIRST_FACTOR], staff)),
-            Section::new(
+            FormSection::new(
+                SECOND_FACTOR_ROLES.label,
+                SECOND_FACTOR_ROLES.hint,
+                setting_inputs::inputs(FIELD_PREFIX, &[SECOND_FACTOR_ROLES, FIRST_FACTOR], staff),
+            ),
+            FormSection::new(
                 "Second factors",
                 "",
-                checkboxes::inputs(AT, &SECOND_FACTORS, factors, &staff.second_factors),
+                checkboxes::inputs(FIELD_PREFIX, &SECOND_FACTORS, factors, &staff.second_factors),
             ),
-            Section::new("Reauthentication", "", described::inputs(AT, &[FRESH_FOR], staff)),
-            Section::new("Approval", "", described::inputs(AT, &[BULK_APPROVAL], staff)),
+            FormSection::new(
+                "Reauthentication",
+                "",
+                setting_inputs::inputs(FIELD_PREFIX, &[REAUTH_INTERVAL], staff),
+            ),
+            FormSection::new("Approval", "", setting_inputs::inputs(FIELD_PREFIX, &[BULK_APPROVAL], staff)),
         ];
-        editor("Staff sign-in", format!("{PART}/staff"), sections)
+        editor("Staff sign-in", format!("{PAGE_PATH}/staff"), sections)
     }
 
-    fn read(&self, reading: &mut Reading, config: &RealmConfig, next: &mut FactorSettings) {
+    fn read(&self, reading: &mut FactorFormReader, config: &RealmConfig, next: &mut FactorSettings) {
         let fields = &mut reading.fields;
         let present = &next.staff;
-        let domains = checkboxes::read(fields, AT, &KERBEROS, &kerberos(present));
+        let domains = checkboxes::read(fields, FIELD_PREFIX, &KERBEROS_SIGN_IN, &kerberos(present));
         next.staff = StaffSignIn {
-            issuers: checkboxes::read(fields, AT, &STAFF_ISSUERS, &present.issuers),
+            issuers: checkboxes::read(fields, FIELD_PREFIX, &STAFF_ISSUERS, &present.issuers),
             kerberos: domains.into_iter().map(|connection| KerberosDomain { connection }).collect(),
-            emergency: read_groups(fields, EMERGENCY_AT, config),
-            second_factors: checkboxes::read(fields, AT, &SECOND_FACTORS, &present.second_factors),
-            ..described::read(
+            emergency: read_groups(fields, EMERGENCY_PREFIX, config),
+            second_factors: checkboxes::read(fields, FIELD_PREFIX, &SECOND_FACTORS, &present.second_factors),
+            ..setting_inputs::read(
                 fields,
-                AT,
-                &[WAYS, &[ROLES, FIRST_FACTOR, FRESH_FOR, BULK_APPROVAL]].concat(),
+                FIELD_PREFIX,
+                &[SIGN_IN_METHODS, &[SECOND_FACTOR_ROLES, FIRST_FACTOR, REAUTH_INTERVAL, BULK_APPROVAL]]
+                    .concat(),
                 present,
             )
         };

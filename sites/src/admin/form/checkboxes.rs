@@ -1,7 +1,7 @@
 //! Boxes to tick for a list whose possible entries depend on the configuration, such as factors.
 
-use super::fields::Fields;
-use super::inputs::Input;
+use super::fields::FormReader;
+use super::inputs::EditInput;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_sites_engine::configuration::settings::Setting;
@@ -14,18 +14,18 @@ pub(crate) fn inputs<T: Display + PartialEq>(
     setting: &Setting,
     options: impl IntoIterator<Item = (T, String)>,
     chosen: &[T],
-) -> Vec<Input> {
+) -> Vec<EditInput> {
     let input = |(place, (value, label)): (usize, (T, String))| {
         let name = format!("{at}.{}.{value}", setting.field);
         let hint = if place == 0 { setting.hint } else { "" };
-        Input::check(name, &format!("{}: {label}", setting.label), hint, chosen.contains(&value))
+        EditInput::check(name, &format!("{}: {label}", setting.label), hint, chosen.contains(&value))
     };
     options.into_iter().enumerate().map(input).collect()
 }
 
 /// Reads [`inputs`] back. The present entries keep their order, and new ones follow.
 pub(crate) fn read<T: FromStr + PartialEq>(
-    fields: &Fields,
+    fields: &FormReader,
     at: &str,
     setting: &Setting,
     present: &[T],

@@ -4,30 +4,30 @@
 //! A typed secret is carried sealed, valid for this browser and for 15 minutes. So it is never shown, and is not lost
 //! on a return to the form.
 
-use super::fields::Fields;
-use super::inputs::{Control, Section};
+use super::fields::FormReader;
+use super::inputs::{FormSection, InputControl};
 use super::review::ChangeReview;
 use crate::admin::context::AdminContext;
 use crate::page_error::PageError;
-use crate::view::{Page, render};
+use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::response::Response;
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 use passquorum_sites_engine::visitor::session::{BrowserId, SealedCookie};
 
 /// How long a typed secret stays valid in its sealed form.
-const KEPT: Span = Span::minutes(15);
+const SEALED_SECRET_TTL: Span = Span::minutes(15);
 /// The maximum length of a typed secret, in bytes.
-const LONGEST: usize = 1_100;
+const MAX_SECRET_BYTES: usize = 1_100;
 
 #[derive(Template)]
 #[template(path = "admin/confirm.html")]
 struct ConfirmPage {
-    page: Page,
+    page: PageLayout,
     part: &'static str,
     action: String,
     note: String,
@@ -59,7 +59,7 @@ fn kept(name: &str) -> String {
 
 /// Restores the secrets that were typed on an earlier page, unless the form has new values for them. If a secret can no
 /// longer be unsealed, the administrator must type it again.
-pub(crate) fn opened(ports: &Ports, browser: BrowserId, form: Form) -> Fields {
+pub(crate) fn opened(ports: &Ports, browser: BrowserId, form: FormData) -> FormReader {
     let sealed: Vec<_> = form
         .iter()
         .filter_map(|(name, sealed)| Some((name.strip_suffix(".kept")?.to_owned(), sealed.to_owned())))
@@ -68,12 +68,12 @@ pub(crate) fn opened(ports: &Ports, browser: BrowserId, form: Form) -> Fields {
     let mut lost = Vec::new();
     let mut form = form;
     for (name, sealed) in sealed {
-        match SealedCookie::Typed.open::<(String, String)>(ports, browser, &sealed) {
+        match SealedCookie::FormInput.open::<(String, String)>(ports, browser, &sealed) {
             Some((of, secret)) if of == name => form = form.with(&name, Some(secret)),
             _ => lost.push(name),
         }
     }
-    let mut fields = Fields::new(form);
+    let mut fields = FormReader::new(form);
     for name in lost {
         fields.refuse(&name, "enter it again: the service keeps it for only 15 minutes");
     }
@@ -84,27 +84,27 @@ pub(crate) fn opened(ports: &Ports, browser: BrowserId, form: Form) -> Fields {
 pub(crate) fn seal(
     ports: &Ports,
     browser: BrowserId,
-    sections: &mut [Section],
-    fields: &Fields,
-) -> Result<(), Failure> {
+    sections: &mut [FormSection],
+    fields: &FormReader,
+) -> Result<(), AppError> {
     for input in sections.iter_mut().flat_map(|section| &mut section.inputs) {
         let typed = fields.raw(&input.name);
-        if let (Control::Secret(sealed), false) = (&mut input.control, typed.is_empty()) {
-            if typed.len() > LONGEST {
-                return Err(Failure::bad_input("A password is longer than allowed."));
+        if let (InputControl::Secret(sealed), false) = (&mut input.control, typed.is_empty()) {
+            if typed.len() > MAX_SECRET_BYTES {
+                return Err(AppError::bad_input("A password is longer than allowed."));
             }
-            let expires = ports.now().plus(KEPT);
-            *sealed = Some(SealedCookie::Typed.seal(ports, browser, expires, &(&input.name, typed))?);
+            let expires = ports.now().plus(SEALED_SECRET_TTL);
+            *sealed = Some(SealedCookie::FormInput.seal(ports, browser, expires, &(&input.name, typed))?);
         }
     }
     Ok(())
 }
 
 /// The fields that the confirmation page sends again: all posted fields, but secrets only in sealed form.
-pub(crate) fn carried(sections: &[Section], fields: &Fields) -> Vec<(String, String)> {
+pub(crate) fn carried(sections: &[FormSection], fields: &FormReader) -> Vec<(String, String)> {
     let mut carried = fields.sent();
     for input in sections.iter().flat_map(|section| &section.inputs) {
-        if let Control::Secret(sealed) = &input.control {
+        if let InputControl::Secret(sealed) = &input.control {
             let place = kept(&input.name);
             carried.retain(|(name, _)| *name != input.name && *name != place);
             carried.extend(sealed.clone().map(|sealed| (place, sealed)));

@@ -3,7 +3,7 @@
 use passquorum_domain::types::time::Span;
 
 /// The seconds of each unit, and its names for one and for several.
-const UNITS: [(u64, &str, &str); 4] =
+const TIME_UNITS: [(u64, &str, &str); 4] =
     [(86_400, "day", "days"), (3600, "hour", "hours"), (60, "min", "min"), (1, "s", "s")];
 
 /// Writes seconds in the largest unit that divides them evenly.
@@ -12,7 +12,7 @@ pub(crate) fn shown(seconds: u64) -> String {
         let count = Some(seconds / unit).filter(|count| *count > 0 && seconds.is_multiple_of(unit))?;
         Some(format!("{count} {}", if count == 1 { one } else { several }))
     };
-    UNITS.into_iter().find_map(in_unit).unwrap_or_else(|| "0 s".to_owned())
+    TIME_UNITS.into_iter().find_map(in_unit).unwrap_or_else(|| "0 s".to_owned())
 }
 
 /// Reads a whole number and a unit. A number alone means seconds.

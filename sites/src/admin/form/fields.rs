@@ -2,22 +2,22 @@
 //! show all problems at once.
 
 use super::duration;
-use super::inputs::{Control, Input, Section};
-use passquorum_domain::config::Problem;
+use super::inputs::{EditInput, FormSection, InputControl};
+use passquorum_domain::config::ConfigProblem;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::types::time::Span;
-use passquorum_sites_engine::visitor::{Form, csrf};
+use passquorum_sites_engine::visitor::{FormData, csrf};
 use std::fmt::Display;
 use std::str::FromStr;
 
 /// The fields of one form. Not `Debug`: one of them may be a password.
-pub struct Fields {
-    form: Form,
-    problems: Vec<Problem>,
+pub struct FormReader {
+    form: FormData,
+    problems: Vec<ConfigProblem>,
 }
 
-impl Fields {
-    pub fn new(form: Form) -> Self {
+impl FormReader {
+    pub fn new(form: FormData) -> Self {
         Self { form, problems: Vec::new() }
     }
 
@@ -40,7 +40,7 @@ impl Fields {
 
     /// Adds the present values of reserved sections, which the browser does not send when they are read-only. A value
     /// that was sent anyway stays, so that its change is refused.
-    pub(crate) fn add_reserved(&mut self, sections: &[Section]) {
+    pub(crate) fn add_reserved(&mut self, sections: &[FormSection]) {
         for input in sections.iter().filter(|section| section.is_reserved).flat_map(|section| &section.inputs)
         {
             if self.form.text(&input.name).is_none() {
@@ -51,7 +51,7 @@ impl Fields {
 
     /// Adds the present values of sections that are missing from the post. Another administrator has added these
     /// sections since the form was shown.
-    pub(crate) fn add_unseen(&mut self, sections: &[Section]) {
+    pub(crate) fn add_unseen(&mut self, sections: &[FormSection]) {
         for section in sections {
             if section.inputs.iter().all(|input| self.form.text(&input.name).is_none()) {
                 section.inputs.iter().for_each(|input| self.add(input));
@@ -59,7 +59,7 @@ impl Fields {
         }
     }
 
-    fn add(&mut self, input: &Input) {
+    fn add(&mut self, input: &EditInput) {
         self.form = std::mem::take(&mut self.form).with(&input.name, input.untouched());
     }
 
@@ -70,7 +70,7 @@ impl Fields {
 
     /// All posted fields except the CSRF token and the step, for a form that sends them again.
     pub(crate) fn sent(&self) -> Vec<(String, String)> {
-        let sent = self.form.iter().filter(|(name, _)| ![csrf::FIELD, Step::FIELD].contains(name));
+        let sent = self.form.iter().filter(|(name, _)| ![csrf::TOKEN_FIELD, EditStage::FIELD].contains(name));
         sent.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
     }
 
@@ -157,7 +157,7 @@ impl Fields {
 
     /// Records a problem with a field.
     pub(crate) fn refuse(&mut self, name: &str, message: &str) {
-        self.problems.push(Problem { field: name.to_owned(), message: message.to_owned() });
+        self.problems.push(ConfigProblem { field: name.to_owned(), message: message.to_owned() });
     }
 
     /// Whether everything could be read so far.
@@ -166,77 +166,79 @@ impl Fields {
     }
 
     /// Every problem so far.
-    pub fn take_problems(&mut self) -> Vec<Problem> {
+    pub fn take_problems(&mut self) -> Vec<ConfigProblem> {
         std::mem::take(&mut self.problems)
     }
 }
 
 /// How an edit was sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Step {
+pub(crate) enum EditStage {
     /// From its form: show what it would change first.
-    Sent,
+    Submitted,
     /// From the confirmation page.
     Confirmed,
     /// The administrator went back: show the form again with the typed values.
     Back,
 }
 
-impl Step {
+impl EditStage {
     pub(crate) const FIELD: &str = "stage";
 
     /// Reads the step from the button that was pressed.
-    pub(crate) fn of(fields: &Fields) -> Self {
+    pub(crate) fn of(fields: &FormReader) -> Self {
         match fields.raw(Self::FIELD) {
             "confirmed" => Self::Confirmed,
             "back" => Self::Back,
-            _ => Self::Sent,
+            _ => Self::Submitted,
         }
     }
 }
 
-impl Input {
-    fn fill(&mut self, fields: &Fields) {
+impl EditInput {
+    fn fill(&mut self, fields: &FormReader) {
         match &mut self.control {
-            Control::Line(value)
-            | Control::Number(value)
-            | Control::Lines(value)
-            | Control::Text(value)
-            | Control::File { value, .. }
-            | Control::Choice { value, .. } => fields.raw(&self.name).clone_into(value),
-            Control::Check(checked) => *checked = fields.is_checked(&self.name),
-            Control::Secret(_) => {}
+            InputControl::Line(value)
+            | InputControl::Number(value)
+            | InputControl::Lines(value)
+            | InputControl::Text(value)
+            | InputControl::File { value, .. }
+            | InputControl::Choice { value, .. } => fields.raw(&self.name).clone_into(value),
+            InputControl::Checkbox(checked) => *checked = fields.is_checked(&self.name),
+            InputControl::Secret(_) => {}
         }
     }
 }
 
 /// Names what saving would drop: an entry below a checkbox that stays clear, or in a section whose key stays empty. `sections`
 /// hold the values that were shown.
-pub(crate) fn without_effect(sections: &[Section], fields: &Fields) -> Vec<Problem> {
+pub(crate) fn without_effect(sections: &[FormSection], fields: &FormReader) -> Vec<ConfigProblem> {
     let inputs = || sections.iter().flat_map(|section| &section.inputs);
-    let is_entered = |input: &&Input| {
+    let is_entered = |input: &&EditInput| {
         let sent = fields.raw(&input.name);
         let shown = input.untouched().unwrap_or_default();
         !sent.trim().is_empty() && !sent.split_whitespace().eq(shown.split_whitespace())
     };
-    let problem = |needed: &Input, remedy: &str, entered: &Input| Problem {
+    let problem = |needed: &EditInput, remedy: &str, entered: &EditInput| ConfigProblem {
         field: needed.name.clone(),
         message: format!(
             "{remedy}, or undo your change of “{}”, which has no effect without it",
             entered.label
         ),
     };
-    let stays_off =
-        |input: &&Input| matches!(input.control, Control::Check(false)) && !fields.is_checked(&input.name);
-    let below_switch = |switch: &Input| {
-        let is_below =
-            |input: &&Input| input.name.strip_prefix(&switch.name).is_some_and(|rest| rest.starts_with('.'));
+    let stays_off = |input: &&EditInput| {
+        matches!(input.control, InputControl::Checkbox(false)) && !fields.is_checked(&input.name)
+    };
+    let below_switch = |switch: &EditInput| {
+        let is_below = |input: &&EditInput| {
+            input.name.strip_prefix(&switch.name).is_some_and(|rest| rest.starts_with('.'))
+        };
         Some(problem(switch, "select this checkbox", inputs().filter(is_below).find(is_entered)?))
     };
-    let stays_empty = |input: &&Input| {
+    let stays_empty = |input: &&EditInput| {
         input.untouched().unwrap_or_default().is_empty() && fields.raw(&input.name).trim().is_empty()
     };
-    let without_key = |section: &Section| {
+    let without_key = |section: &FormSection| {
         let key = section.inputs.iter().find(|input| Some(&input.name) == section.key.as_ref());
         Some(problem(key.filter(stays_empty)?, "fill in this field", section.inputs.iter().find(is_entered)?))
     };
@@ -245,6 +247,6 @@ pub(crate) fn without_effect(sections: &[Section], fields: &Fields) -> Vec<Probl
 }
 
 /// Fills the inputs with the posted values, except secrets.
-pub fn refill(sections: &mut [Section], fields: &Fields) {
+pub fn refill(sections: &mut [FormSection], fields: &FormReader) {
     sections.iter_mut().flat_map(|section| &mut section.inputs).for_each(|input| input.fill(fields));
 }

@@ -1,24 +1,24 @@
 //! Builds and reads the inputs for groups of several domains.
 
-use super::fields::Fields;
-use super::inputs::{Input, Lookup};
+use super::fields::FormReader;
+use super::inputs::{EditInput, LookupKind};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::policy::scope::RoleScope;
 
 /// A field of groups for each domain.
-pub(crate) fn group_inputs(at: &str, config: &RealmConfig, scopes: &[RoleScope]) -> Vec<Input> {
+pub(crate) fn group_inputs(at: &str, config: &RealmConfig, scopes: &[RoleScope]) -> Vec<EditInput> {
     let of_connection = |connection: &DomainConnection| {
         let groups =
             scopes.iter().filter(|scope| scope.connection == connection.id).map(|scope| &scope.group);
         let label = format!("Groups in {}", connection.alias);
-        Input::lines(format!("{at}.{}", connection.id), &label, "One name per line.", groups)
-            .looking_up(Lookup::groups(connection.id))
+        EditInput::lines(format!("{at}.{}", connection.id), &label, "One name per line.", groups)
+            .looking_up(LookupKind::groups(connection.id))
     };
     config.user_connections().map(of_connection).collect()
 }
 
 /// Reads [`group_inputs`] back.
-pub(crate) fn read_groups(fields: &mut Fields, at: &str, config: &RealmConfig) -> Vec<RoleScope> {
+pub(crate) fn read_groups(fields: &mut FormReader, at: &str, config: &RealmConfig) -> Vec<RoleScope> {
     let of_connection = |connection: &DomainConnection| {
         let groups = fields.distinguished_names(&format!("{at}.{}", connection.id));
         let connection = connection.id;

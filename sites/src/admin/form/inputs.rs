@@ -3,15 +3,15 @@
 use crate::view::branding::LogoPreview;
 use askama::Template;
 use askama::filters::HtmlSafe;
-use passquorum_domain::config::{DomainConnection, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigProblem, DomainConnection, RealmConfig};
 use passquorum_domain::ports::ObjectKind;
 use passquorum_domain::types::ids::ConnectionId;
 
 /// A group of inputs under one heading.
-pub struct Section {
+pub struct FormSection {
     pub(crate) title: String,
     pub(crate) note: String,
-    pub inputs: Vec<Input>,
+    pub inputs: Vec<EditInput>,
     /// Whether only administrators with the full role may change it, on any page.
     pub(crate) is_reserved: bool,
     /// Whether it is read-only for this administrator.
@@ -29,20 +29,20 @@ pub struct Section {
     pub(crate) fingerprints: Vec<String>,
 }
 
-pub struct Input {
+pub struct EditInput {
     pub name: String,
     pub(crate) label: String,
     pub(crate) hint: String,
-    pub control: Control,
+    pub control: InputControl,
     pub problem: Option<String>,
     /// What the directory offers for it while the administrator types.
-    pub(crate) lookup: Option<Lookup>,
+    pub(crate) lookup: Option<LookupKind>,
     /// Whether it is folded away at the end of its section.
     pub(crate) is_rare: bool,
 }
 
 /// The kind of an input, with its value.
-pub enum Control {
+pub enum InputControl {
     /// One line.
     Line(String),
     /// A whole number.
@@ -52,7 +52,7 @@ pub enum Control {
     /// Paragraphs.
     Text(String),
     /// A box to tick.
-    Check(bool),
+    Checkbox(bool),
     /// One of a list.
     Choice {
         /// The selected value.
@@ -71,8 +71,8 @@ pub enum Control {
     Secret(Option<String>),
 }
 
-impl Section {
-    pub fn new(title: impl Into<String>, note: impl Into<String>, inputs: Vec<Input>) -> Self {
+impl FormSection {
+    pub fn new(title: impl Into<String>, note: impl Into<String>, inputs: Vec<EditInput>) -> Self {
         let title = title.into();
         let note = note.into();
         Self {
@@ -103,14 +103,14 @@ impl Section {
     }
 
     /// Folds away the inputs that few realms need.
-    pub(crate) fn with_rare(mut self, is_rare: impl Fn(&Input) -> bool) -> Self {
+    pub(crate) fn with_rare(mut self, is_rare: impl Fn(&EditInput) -> bool) -> Self {
         for input in &mut self.inputs {
             input.is_rare |= is_rare(input);
         }
         self
     }
 
-    pub(crate) fn rare(&self) -> Vec<&Input> {
+    pub(crate) fn rare(&self) -> Vec<&EditInput> {
         self.inputs.iter().filter(|input| input.is_rare).collect()
     }
 
@@ -126,7 +126,7 @@ impl Section {
 
     /// A folded section opens once it is turned on or has a problem.
     pub(crate) fn is_closed(&self) -> bool {
-        let is_on = self.inputs.first().and_then(Input::untouched).is_some_and(|value| !value.is_empty());
+        let is_on = self.inputs.first().and_then(EditInput::untouched).is_some_and(|value| !value.is_empty());
         self.is_folded && !is_on && self.inputs.iter().all(|input| input.problem.is_none())
     }
 
@@ -139,23 +139,23 @@ impl Section {
 #[derive(Template)]
 #[template(path = "admin/input.html")]
 pub(crate) struct InputHtml<'a> {
-    input: &'a Input,
+    input: &'a EditInput,
 }
 
 impl HtmlSafe for InputHtml<'_> {}
 
-impl Input {
+impl EditInput {
     pub(crate) fn html(&self) -> InputHtml<'_> {
         InputHtml { input: self }
     }
 
-    pub fn new(name: impl Into<String>, label: &str, hint: &str, control: Control) -> Self {
+    pub fn new(name: impl Into<String>, label: &str, hint: &str, control: InputControl) -> Self {
         let label = label.to_owned();
         let hint = hint.to_owned();
         Self { name: name.into(), label, hint, control, problem: None, lookup: None, is_rare: false }
     }
 
-    pub(crate) fn looking_up(self, lookup: Lookup) -> Self {
+    pub(crate) fn looking_up(self, lookup: LookupKind) -> Self {
         Self { lookup: Some(lookup), ..self }
     }
 
@@ -175,12 +175,12 @@ impl Input {
 
     /// One line.
     pub fn line(name: impl Into<String>, label: &str, hint: &str, value: &str) -> Self {
-        Self::new(name, label, hint, Control::Line(value.to_owned()))
+        Self::new(name, label, hint, InputControl::Line(value.to_owned()))
     }
 
     /// A whole number.
     pub(crate) fn number(name: impl Into<String>, label: &str, hint: &str, value: impl ToString) -> Self {
-        Self::new(name, label, hint, Control::Number(value.to_string()))
+        Self::new(name, label, hint, InputControl::Number(value.to_string()))
     }
 
     /// One entry per line.
@@ -191,12 +191,12 @@ impl Input {
         values: impl IntoIterator<Item = impl ToString>,
     ) -> Self {
         let values: Vec<String> = values.into_iter().map(|value| value.to_string()).collect();
-        Self::new(name, label, hint, Control::Lines(values.join("\n")))
+        Self::new(name, label, hint, InputControl::Lines(values.join("\n")))
     }
 
     /// Paragraphs.
     pub(crate) fn text(name: impl Into<String>, label: &str, hint: &str, value: &str) -> Self {
-        Self::new(name, label, hint, Control::Text(value.to_owned()))
+        Self::new(name, label, hint, InputControl::Text(value.to_owned()))
     }
 
     /// A list to choose from.
@@ -208,18 +208,18 @@ impl Input {
         options: &[(impl ToString, impl ToString)],
     ) -> Self {
         let options = options.iter().map(|(key, label)| (key.to_string(), label.to_string())).collect();
-        let control = Control::Choice { value: value.to_owned(), options };
+        let control = InputControl::Choice { value: value.to_owned(), options };
         Self::new(name, label, hint, control)
     }
 
     /// A checkbox.
     pub fn check(name: impl Into<String>, label: &str, hint: &str, checked: bool) -> Self {
-        Self::new(name, label, hint, Control::Check(checked))
+        Self::new(name, label, hint, InputControl::Checkbox(checked))
     }
 
     /// A file of one of these kinds.
     pub(crate) fn file(name: impl Into<String>, label: &str, hint: &str, kinds: &'static str) -> Self {
-        Self::new(name, label, hint, Control::File { value: String::new(), kinds })
+        Self::new(name, label, hint, InputControl::File { value: String::new(), kinds })
     }
 
     /// An id for the markup, without the dots and brackets of a name.
@@ -230,14 +230,14 @@ impl Input {
     /// The value that a browser sends if the input is left unchanged.
     pub fn untouched(&self) -> Option<String> {
         match &self.control {
-            Control::Line(value)
-            | Control::Number(value)
-            | Control::Lines(value)
-            | Control::Text(value)
-            | Control::File { value, .. }
-            | Control::Choice { value, .. } => Some(value.clone()),
-            Control::Check(checked) => checked.then(|| "on".to_owned()),
-            Control::Secret(_) => None,
+            InputControl::Line(value)
+            | InputControl::Number(value)
+            | InputControl::Lines(value)
+            | InputControl::Text(value)
+            | InputControl::File { value, .. }
+            | InputControl::Choice { value, .. } => Some(value.clone()),
+            InputControl::Checkbox(checked) => checked.then(|| "on".to_owned()),
+            InputControl::Secret(_) => None,
         }
     }
 }
@@ -249,7 +249,7 @@ pub(crate) fn element_id(name: &str) -> String {
 }
 
 /// Puts each problem beside its input.
-pub fn mark(sections: &mut [Section], problems: &[Problem]) {
+pub fn mark(sections: &mut [FormSection], problems: &[ConfigProblem]) {
     for input in sections.iter_mut().flat_map(|section| &mut section.inputs) {
         input.problem = problems
             .iter()
@@ -260,13 +260,13 @@ pub fn mark(sections: &mut [Section], problems: &[Problem]) {
 
 /// What an input asks for.
 #[derive(Clone, Copy)]
-pub(crate) enum Lookup {
+pub(crate) enum LookupKind {
     User,
     /// Groups or OUs of one domain, or of any.
     Objects(ObjectKind, Option<ConnectionId>),
 }
 
-impl Lookup {
+impl LookupKind {
     pub(crate) fn groups(connection: ConnectionId) -> Self {
         Self::Objects(ObjectKind::Group, Some(connection))
     }

@@ -4,29 +4,29 @@
 //! Invariants: only administrators with the full role get suggestions of users. Names travel in the body of a request, never in its
 //! URL.
 
-use super::fields::Fields;
-use super::inputs::{Lookup, Section};
+use super::fields::FormReader;
+use super::inputs::{FormSection, LookupKind};
 use crate::admin::context::AdminContext;
-use crate::extract::Checked;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::Json;
 use futures::future::join_all;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, PersonQuery};
 use passquorum_domain::ports::{DirectoryError, ObjectKind, ObjectQuery};
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::staff::permission::Permission;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 use serde::Serialize;
 
 /// The most suggestions or candidates from one domain.
 const MAX_SUGGESTIONS: u32 = 10;
 /// The most short names that one form may hold. Each costs a search.
-const MOST_SHORT: usize = 50;
+const MAX_SHORT_NAMES: usize = 50;
 
 #[derive(Serialize)]
-pub(crate) struct Suggestion {
+pub(crate) struct LookupSuggestion {
     /// What the input gets.
     value: String,
     /// The name of a user. Empty for groups and OUs.
@@ -36,8 +36,8 @@ pub(crate) struct Suggestion {
 /// Suggests users, groups or OUs. Administrators of a policy get groups only, since they enter nothing else.
 pub(crate) async fn suggest(
     context: AdminContext,
-    Checked(form): Checked,
-) -> Result<Json<Vec<Suggestion>>, PageError> {
+    CsrfCheckedForm(form): CsrfCheckedForm,
+) -> Result<Json<Vec<LookupSuggestion>>, PageError> {
     let kinds = [
         ("group", true),
         ("OU", context.rights.permit(Permission::LookUp, None)),
@@ -51,21 +51,21 @@ pub(crate) async fn suggest(
 pub(crate) async fn suggest_among(
     ports: &Ports,
     kinds: &[&str],
-    form: &Form,
-) -> Result<Json<Vec<Suggestion>>, PageError> {
+    form: &FormData,
+) -> Result<Json<Vec<LookupSuggestion>>, PageError> {
     let domain = form.text("domain").and_then(|id| id.parse().ok());
     let lookup = match form.text("kind").filter(|kind| kinds.contains(kind)) {
-        Some("group") => Lookup::Objects(ObjectKind::Group, domain),
-        Some("OU") => Lookup::Objects(ObjectKind::Ou, domain),
-        Some("user") => Lookup::User,
-        _ => return Err(Failure::bad_input("The request does not specify what to search for.").into()),
+        Some("group") => LookupKind::Objects(ObjectKind::Group, domain),
+        Some("OU") => LookupKind::Objects(ObjectKind::Ou, domain),
+        Some("user") => LookupKind::User,
+        _ => return Err(AppError::bad_input("The request does not specify what to search for.").into()),
     };
     let text = form.text("text").unwrap_or("").trim();
     // The limits of a search for users suit groups and OUs too.
     let Ok(people) = PersonQuery::parse(text) else { return Ok(Json(Vec::new())) };
     let config = ports.current_config().await?;
     let searches = lookup.domains(&config).map(|domain| suggestions(ports, domain, lookup, text, &people));
-    let mut found = answered(join_all(searches).await).map_err(Failure::from)?;
+    let mut found = answered(join_all(searches).await).map_err(AppError::from)?;
     found.sort_by_key(|one| (one.name.to_lowercase(), one.value.to_lowercase()));
     Ok(Json(found))
 }
@@ -80,14 +80,14 @@ fn answered<T>(results: Vec<Result<Vec<T>, DirectoryError>>) -> Result<Vec<T>, D
 async fn suggestions(
     ports: &Ports,
     domain: &DomainConnection,
-    lookup: Lookup,
+    lookup: LookupKind,
     text: &str,
     people: &PersonQuery,
-) -> Result<Vec<Suggestion>, DirectoryError> {
+) -> Result<Vec<LookupSuggestion>, DirectoryError> {
     let directory = ports.directories.open(domain.id).await?;
-    let Lookup::Objects(kind, _) = lookup else {
+    let LookupKind::Objects(kind, _) = lookup else {
         let users =
-            directory.search(people, &[], MAX_SUGGESTIONS).await?.into_iter().map(|found| Suggestion {
+            directory.search(people, &[], MAX_SUGGESTIONS).await?.into_iter().map(|found| LookupSuggestion {
                 value: format!("{}\\{}", domain.alias, found.record.account),
                 name: found.record.display_name,
             });
@@ -101,24 +101,30 @@ async fn suggestions(
         found.retain(|dn| !whole.contains(dn));
         found.extend(whole);
     }
-    Ok(found.iter().map(|dn| Suggestion { value: dn.to_string(), name: String::new() }).collect())
+    Ok(found.iter().map(|dn| LookupSuggestion { value: dn.to_string(), name: String::new() }).collect())
 }
 
 /// Replaces each short name of a group or OU in a form by its distinguished name. A name that does not mean exactly one
 /// object is a problem of its field. Call it before the fields are read.
-pub(crate) async fn resolve(ports: &Ports, config: &RealmConfig, sections: &[Section], fields: &mut Fields) {
+pub(crate) async fn resolve(
+    ports: &Ports,
+    config: &RealmConfig,
+    sections: &[FormSection],
+    fields: &mut FormReader,
+) {
     let mut searches = 0;
     for input in sections.iter().flat_map(|section| &section.inputs) {
-        let Some(lookup @ Lookup::Objects(kind, _)) = input.lookup else { continue };
+        let Some(lookup @ LookupKind::Objects(kind, _)) = input.lookup else { continue };
         let mut lines = fields.lines(&input.name);
         if lines.iter().all(|line| line.contains('=')) {
             continue;
         }
         for line in lines.iter_mut().filter(|line| !line.contains('=')) {
             searches += 1;
-            if searches > MOST_SHORT {
-                let why =
-                    format!("save at most {MOST_SHORT} short names at a time, or use distinguished names");
+            if searches > MAX_SHORT_NAMES {
+                let why = format!(
+                    "save at most {MAX_SHORT_NAMES} short names at a time, or use distinguished names"
+                );
                 fields.refuse(&input.name, &why);
                 break;
             }
@@ -135,13 +141,13 @@ pub(crate) async fn resolve(ports: &Ports, config: &RealmConfig, sections: &[Sec
 pub(crate) async fn only(
     ports: &Ports,
     config: &RealmConfig,
-    lookup: Lookup,
+    lookup: LookupKind,
     kind: ObjectKind,
     name: &str,
 ) -> Result<DistinguishedName, String> {
     let what = lookup.kind();
     let find = |is_whole| async move {
-        let query = ObjectQuery { kind, name: name.chars().take(PersonQuery::MAX).collect(), is_whole };
+        let query = ObjectQuery { kind, name: name.chars().take(PersonQuery::MAX_LEN).collect(), is_whole };
         let mut found = Vec::new();
         for domain in lookup.domains(config) {
             found.extend(ports.directories.open(domain.id).await?.objects(&query, MAX_SUGGESTIONS).await?);

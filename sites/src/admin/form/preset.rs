@@ -1,18 +1,18 @@
 //! The choice of a preset for a new policy.
 
-use super::fields::Fields;
-use super::inputs::Input;
-use passquorum_domain::policy::preset::Preset;
+use super::fields::FormReader;
+use super::inputs::EditInput;
+use passquorum_domain::policy::preset::PolicyPreset;
 
-const FIELD: &str = "preset";
+const PRESET_FIELD: &str = "preset";
 
-pub(crate) fn input(chosen: Preset) -> Input {
+pub(crate) fn input(chosen: PolicyPreset) -> EditInput {
     let hint = "Standard and Strict refuse common passwords, and need a passkey or two methods from staff. Strict needs a mail server. You can change every part later.";
-    let options = Preset::ALL.map(|preset| (preset, preset.label()));
-    Input::choice(FIELD, "How users prove who they are", hint, &chosen.to_string(), &options)
+    let options = PolicyPreset::ALL.map(|preset| (preset, preset.label()));
+    EditInput::choice(PRESET_FIELD, "How users prove who they are", hint, &chosen.to_string(), &options)
 }
 
 /// A form of an earlier release names none.
-pub(crate) fn read(fields: &Fields) -> Option<Preset> {
-    fields.raw(FIELD).parse().ok()
+pub(crate) fn read(fields: &FormReader) -> Option<PolicyPreset> {
+    fields.raw(PRESET_FIELD).parse().ok()
 }

@@ -1,7 +1,7 @@
 //! Builds and reads the inputs that select the users of one domain by groups and OUs.
 
-use super::fields::Fields;
-use super::inputs::{Input, Lookup};
+use super::fields::FormReader;
+use super::inputs::{EditInput, LookupKind};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::types::ids::ConnectionId;
@@ -12,11 +12,11 @@ pub(crate) fn inputs(
     connection: ConnectionId,
     scope: Option<&UserScope>,
     labels: [&str; 4],
-) -> Vec<Input> {
+) -> Vec<EditInput> {
     let [groups, ous, denied_groups, denied_ous] = labels;
     let part = |part: &str, label, names: Option<&Vec<DistinguishedName>>| {
-        let lookup = if part.ends_with("groups") { Lookup::groups } else { Lookup::ous };
-        Input::lines(format!("{at}.{part}"), label, "", names.into_iter().flatten())
+        let lookup = if part.ends_with("groups") { LookupKind::groups } else { LookupKind::ous };
+        EditInput::lines(format!("{at}.{part}"), label, "", names.into_iter().flatten())
             .looking_up(lookup(connection))
     };
     vec![
@@ -28,7 +28,7 @@ pub(crate) fn inputs(
 }
 
 /// Reads [`inputs`] back. Returns `None` if all are empty.
-pub(crate) fn read(fields: &mut Fields, at: &str, connection: ConnectionId) -> Option<UserScope> {
+pub(crate) fn read(fields: &mut FormReader, at: &str, connection: ConnectionId) -> Option<UserScope> {
     let mut part = |part| fields.distinguished_names(&format!("{at}.{part}"));
     let scope = UserScope {
         connection,

@@ -1,8 +1,8 @@
 //! The inputs for the translations of a text: one for each language of this node's pages, and one for each other
 //! language that already has a translation.
 
-use super::fields::Fields;
-use super::inputs::Input;
+use super::fields::FormReader;
+use super::inputs::EditInput;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::translations::Translations;
 use passquorum_sites_engine::app::App;
@@ -10,11 +10,11 @@ use std::collections::BTreeMap;
 
 /// The languages that texts may be translated into, with their names.
 #[derive(Clone, Default)]
-pub struct Languages(BTreeMap<Language, String>);
+pub struct TranslationLanguages(BTreeMap<Language, String>);
 
 /// With more languages, the empty inputs are folded away.
-const MAX_SHOWN: usize = 4;
-const HINT: &str = "A translation. If you leave it empty, users read the text above.";
+const MAX_EXPANDED_LANGUAGES: usize = 4;
+const TEXT_HINT: &str = "A translation. If you leave it empty, users read the text above.";
 const LIST_HINT: &str =
     "One per line, in the same order as above. If you leave it empty, users read the texts above.";
 
@@ -26,7 +26,7 @@ pub(crate) struct Translation<T = String> {
     pub(crate) text: T,
 }
 
-impl Languages {
+impl TranslationLanguages {
     /// The languages of this node's pages.
     pub(crate) fn of(app: &App) -> Self {
         let named = |texts: &passquorum_sites_engine::locale::Texts| {
@@ -54,18 +54,18 @@ impl Languages {
     }
 
     /// A single-line input for each language.
-    pub(crate) fn lines(&self, at: &str, label: &str, texts: &Translations) -> Vec<Input> {
-        self.inputs(at, label, texts, |name, label, text| Input::line(name, label, HINT, text))
+    pub(crate) fn lines(&self, at: &str, label: &str, texts: &Translations) -> Vec<EditInput> {
+        self.inputs(at, label, texts, |name, label, text| EditInput::line(name, label, TEXT_HINT, text))
     }
 
     /// A text area for each language.
-    pub(crate) fn paragraphs(&self, at: &str, label: &str, texts: &Translations) -> Vec<Input> {
-        self.inputs(at, label, texts, |name, label, text| Input::text(name, label, HINT, text))
+    pub(crate) fn paragraphs(&self, at: &str, label: &str, texts: &Translations) -> Vec<EditInput> {
+        self.inputs(at, label, texts, |name, label, text| EditInput::text(name, label, TEXT_HINT, text))
     }
 
     /// A list input for each language.
-    pub(crate) fn lists(&self, at: &str, label: &str, texts: &Translations<Vec<String>>) -> Vec<Input> {
-        self.inputs(at, label, texts, |name, label, list| Input::lines(name, label, LIST_HINT, list))
+    pub(crate) fn lists(&self, at: &str, label: &str, texts: &Translations<Vec<String>>) -> Vec<EditInput> {
+        self.inputs(at, label, texts, |name, label, list| EditInput::lines(name, label, LIST_HINT, list))
     }
 
     fn inputs<T: Clone + Default>(
@@ -73,11 +73,11 @@ impl Languages {
         at: &str,
         label: &str,
         texts: &Translations<T>,
-        input: fn(String, &str, &T) -> Input,
-    ) -> Vec<Input> {
+        input: fn(String, &str, &T) -> EditInput,
+    ) -> Vec<EditInput> {
         let one = |Translation { tag, language, text }| {
-            let is_rare = self.0.len() > MAX_SHOWN && !texts.0.contains_key(&tag);
-            Input {
+            let is_rare = self.0.len() > MAX_EXPANDED_LANGUAGES && !texts.0.contains_key(&tag);
+            EditInput {
                 is_rare,
                 ..input(format!("{at}.{tag}"), &format!("{label} in {language} ({tag})"), &text)
             }
@@ -87,16 +87,16 @@ impl Languages {
 }
 
 /// Reads lines or paragraphs back.
-pub(crate) fn read(fields: &mut Fields, at: &str) -> Translations {
+pub(crate) fn read(fields: &mut FormReader, at: &str) -> Translations {
     read_each(fields, at, |fields, name| fields.paragraphs(name).trim_matches(' ').to_owned())
 }
 
 /// Reads lists back.
-pub(crate) fn read_lists(fields: &mut Fields, at: &str) -> Translations<Vec<String>> {
+pub(crate) fn read_lists(fields: &mut FormReader, at: &str) -> Translations<Vec<String>> {
     read_each(fields, at, |fields, name| fields.lines(name))
 }
 
-fn read_each<T>(fields: &mut Fields, at: &str, read: fn(&Fields, &str) -> T) -> Translations<T> {
+fn read_each<T>(fields: &mut FormReader, at: &str, read: fn(&FormReader, &str) -> T) -> Translations<T> {
     let mut texts = BTreeMap::new();
     for (tag, text) in fields.beginning(&format!("{at}.")) {
         let name = format!("{at}.{tag}");

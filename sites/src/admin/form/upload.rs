@@ -3,7 +3,7 @@
 
 use crate::admin;
 use crate::extract::source::form_limit;
-use crate::extract::{Checked, Visit, bounded};
+use crate::extract::{CsrfCheckedForm, RequestContext, bounded};
 use crate::page_error::PageError;
 use axum::body::Body;
 use axum::extract::{FromRequest, FromRequestParts as _, Multipart, Request};
@@ -13,27 +13,27 @@ use http::header;
 use http::request::Parts;
 use passquorum_domain::config::Logo;
 use passquorum_sites_engine::app::App;
-use passquorum_sites_engine::failure::Failure;
-use passquorum_sites_engine::visitor::{Form, csrf};
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::visitor::{FormData, csrf};
 
 /// The form, its CSRF token checked.
-pub(crate) struct Upload(pub(crate) Form);
+pub(crate) struct MultipartForm(pub(crate) FormData);
 
-impl FromRequest<App> for Upload {
+impl FromRequest<App> for MultipartForm {
     type Rejection = PageError;
 
     async fn from_request(request: Request, app: &App) -> Result<Self, PageError> {
         let kind = request.headers().get(header::CONTENT_TYPE).and_then(|kind| kind.to_str().ok());
         if !kind.is_some_and(|kind| kind.starts_with("multipart/form-data")) {
-            let Checked(form) = Checked::from_request(request, app).await?;
+            let CsrfCheckedForm(form) = CsrfCheckedForm::from_request(request, app).await?;
             return Ok(Self(form));
         }
         let (mut parts, body) = request.into_parts();
-        let visit = Visit::from_request_parts(&mut parts, app).await?;
+        let visit = RequestContext::from_request_parts(&mut parts, app).await?;
         let whole = bounded(body, form_limit(&parts.uri)).await;
         let whole = whole.map_err(|failure| failure.saying(too_large(&parts)))?;
         let form = read(Request::from_parts(parts, Body::from(whole.to_vec())), app).await?;
-        csrf::check(&app.ports, visit.browser, form.text(csrf::FIELD))?;
+        csrf::check(&app.ports, visit.browser, form.text(csrf::TOKEN_FIELD))?;
         Ok(Self(form))
     }
 }
@@ -48,15 +48,15 @@ fn too_large(parts: &Parts) -> String {
         || "This file is too large".to_owned(),
         |bytes| format!("This file has {}.{} MB", bytes / 1_000_000, bytes / 100_000 % 10),
     );
-    if parts.uri.path() == admin::LOOKS {
+    if parts.uri.path() == admin::BRANDING_PATH {
         format!("{has}. A logo may have at most {} KiB.", Logo::MAX_BYTES / 1024)
     } else {
         format!("{has}. This page accepts at most {} KiB.", form_limit(&parts.uri) / 1024)
     }
 }
 
-async fn read(request: Request, app: &App) -> Result<Form, Failure> {
-    let broken = |error: String| Failure::bad_input("The form arrived incomplete.").because(error);
+async fn read(request: Request, app: &App) -> Result<FormData, AppError> {
+    let broken = |error: String| AppError::bad_input("The form arrived incomplete.").because(error);
     let mut parts = Multipart::from_request(request, app).await.map_err(|error| broken(error.to_string()))?;
     let mut fields = Vec::new();
     let mut files = Vec::new();
@@ -73,5 +73,5 @@ async fn read(request: Request, app: &App) -> Result<Form, Failure> {
     }
     // A newly chosen file replaces the one that the form carries. If none is chosen, the carried file stays.
     let chosen = files.into_iter().filter(|(_, content)| !content.is_empty());
-    Ok(chosen.fold(Form::from(fields), |form, (name, content)| form.with(&name, Some(content))))
+    Ok(chosen.fold(FormData::from(fields), |form, (name, content)| form.with(&name, Some(content))))
 }

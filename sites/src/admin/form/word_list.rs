@@ -1,7 +1,7 @@
 //! Reads the words that a password rule refuses, as administrators type or paste them.
 
-const SEPARATORS: [char; 6] = [',', ';', '\t', '\u{60c}', '\u{3001}', '\u{ff0c}'];
-const QUOTES: [char; 6] = ['"', '“', '”', '„', '«', '»'];
+const WORD_SEPARATORS: [char; 6] = [',', ';', '\t', '\u{60c}', '\u{3001}', '\u{ff0c}'];
+const QUOTE_CHARS: [char; 6] = ['"', '“', '”', '„', '«', '»'];
 
 /// A stored word stays as it is, since an imported one may contain a comma.
 pub fn words<'s>(typed: &str, stored: impl IntoIterator<Item = &'s str>) -> Vec<String> {
@@ -13,7 +13,7 @@ pub fn words<'s>(typed: &str, stored: impl IntoIterator<Item = &'s str>) -> Vec<
             continue;
         }
         let line = passquorum_text::visible(line);
-        let parts = line.split(SEPARATORS).map(|word| word.trim().trim_matches(QUOTES).trim());
+        let parts = line.split(WORD_SEPARATORS).map(|word| word.trim().trim_matches(QUOTE_CHARS).trim());
         words.extend(parts.filter(|word| !word.is_empty()).map(str::to_owned));
     }
     words

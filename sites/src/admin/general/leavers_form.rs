@@ -1,10 +1,10 @@
 //! Builds and reads the sections of the general settings about users who have left. A daily task removes their
 //! profiles.
 
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::Section;
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::FormSection;
 use crate::admin::form::scope_form;
-use passquorum_domain::config::{Problem, RealmConfig};
+use passquorum_domain::config::{ConfigProblem, RealmConfig};
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::types::ids::ConnectionId;
 
@@ -13,29 +13,29 @@ fn field(connection: ConnectionId) -> String {
 }
 
 /// A section for each domain.
-pub fn sections(config: &RealmConfig) -> impl Iterator<Item = Section> + '_ {
+pub fn sections(config: &RealmConfig) -> impl Iterator<Item = FormSection> + '_ {
     config.user_connections().map(|connection| {
         let scope = config.general.leavers.iter().find(|scope| scope.connection == connection.id);
         let title = format!("Users who have left {}", connection.alias);
         let note = "Each run of the daily task removes the security questions and answers of these users from the directory. Users whom a policy serves keep theirs, unless the account is disabled or has expired. Enter one name per line. Nested group members are included.";
         let labels = ["Members of these groups", "All users below these OUs", "Groups to keep", "OUs to keep"];
-        Section::new(title, note, scope_form::inputs(&field(connection.id), connection.id, scope, labels))
+        FormSection::new(title, note, scope_form::inputs(&field(connection.id), connection.id, scope, labels))
     })
 }
 
 /// Reads [`sections`] back.
-pub fn read(fields: &mut Fields, config: &RealmConfig) -> Vec<UserScope> {
+pub fn read(fields: &mut FormReader, config: &RealmConfig) -> Vec<UserScope> {
     let connections = config.user_connections().map(|connection| connection.id);
     connections.filter_map(|id| scope_form::read(fields, &field(id), id)).collect()
 }
 
 /// Maps a problem with one of the scopes in `leavers` to its input.
-pub fn located(problem: Problem, leavers: &[UserScope]) -> Problem {
+pub fn located(problem: ConfigProblem, leavers: &[UserScope]) -> ConfigProblem {
     let place = problem.field.strip_prefix("general.leavers[").and_then(|rest| rest.split_once("]."));
     let input = place.and_then(|(index, part)| {
         let scope = leavers.get(index.parse::<usize>().ok()?)?;
         let part = part.split('[').next().unwrap_or(part);
         Some(format!("{}.{part}", field(scope.connection)))
     });
-    Problem { field: input.unwrap_or(problem.field), ..problem }
+    ConfigProblem { field: input.unwrap_or(problem.field), ..problem }
 }

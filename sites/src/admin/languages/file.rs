@@ -1,23 +1,23 @@
 //! Downloads and uploads all texts of one language as a Fluent file.
 
-use super::{PART, named, texts_of, with_texts};
+use super::{PAGE_PATH, named, texts_of, with_texts};
 use crate::admin::context::AdminContext;
-use crate::admin::form::edit::{Edit, Editor, Notice};
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::{Input, Section};
-use crate::admin::form::upload::Upload;
+use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::{EditInput, FormSection};
+use crate::admin::form::upload::MultipartForm;
 use crate::page_error::PageError;
 use axum::extract::Path;
 use axum::response::{IntoResponse as _, Response};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use http::header::{CACHE_CONTROL, CONTENT_DISPOSITION, CONTENT_TYPE};
-use passquorum_domain::config::languages::OwnTexts;
+use passquorum_domain::config::languages::CustomTexts;
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::locale::{Locales, Texts, realm_texts};
 
-const FILE: &str = "catalogue";
-const CLEAR: &str = "clear";
+const FILE_FIELD: &str = "catalogue";
+const CLEAR_FIELD: &str = "clear";
 
 pub(crate) async fn download(context: AdminContext, Path(tag): Path<String>) -> Result<Response, PageError> {
     let texts = texts_of(&context.app, &*context.config().await?, &tag)?;
@@ -30,28 +30,34 @@ pub(crate) async fn download(context: AdminContext, Path(tag): Path<String>) -> 
     Ok((headers, realm_texts::catalogue(&texts.patterns())).into_response())
 }
 
-fn editor(texts: &Texts) -> Editor {
+fn editor(texts: &Texts) -> EditForm {
     let note = "The file replaces all your own texts in this language. Only those that differ from the built-in ones are stored.";
     let inputs = vec![
-        Input::file(FILE, "Catalogue", "A Fluent file in UTF-8, as you downloaded it.", ".ftl,text/plain"),
-        Input::check(CLEAR, "Remove all your own texts instead", "", false),
+        EditInput::file(
+            FILE_FIELD,
+            "Catalogue",
+            "A Fluent file in UTF-8, as you downloaded it.",
+            ".ftl,text/plain",
+        ),
+        EditInput::check(CLEAR_FIELD, "Remove all your own texts instead", "", false),
     ];
-    let list = format!("{PART}/{}", texts.language());
-    Editor {
+    let list = format!("{PAGE_PATH}/{}", texts.language());
+    EditForm {
         title: format!("Upload a catalogue: {}", named(texts)),
-        part: PART,
+        part: PAGE_PATH,
         action: format!("{list}/upload"),
-        sections: vec![Section::new("File", note, inputs)],
+        sections: vec![FormSection::new("File", note, inputs)],
         related: vec![(list, "All texts of this language".to_owned())],
         buttons: Vec::new(),
     }
 }
 
-fn read(fields: &Fields, node: &Locales, language: &Language) -> Result<OwnTexts, String> {
-    let saved =
-        STANDARD.decode(fields.text(FILE)).map_err(|_| "choose the file again: the upload was incomplete")?;
-    match (saved.is_empty(), fields.is_checked(CLEAR)) {
-        (true, true) => return Ok(OwnTexts::new()),
+fn read(fields: &FormReader, node: &Locales, language: &Language) -> Result<CustomTexts, String> {
+    let saved = STANDARD
+        .decode(fields.text(FILE_FIELD))
+        .map_err(|_| "choose the file again: the upload was incomplete")?;
+    match (saved.is_empty(), fields.is_checked(CLEAR_FIELD)) {
+        (true, true) => return Ok(CustomTexts::new()),
         (false, false) => {}
         _ => {
             return Err("either choose a file that is not empty, or select the option to remove your texts"
@@ -71,20 +77,20 @@ fn read(fields: &Fields, node: &Locales, language: &Language) -> Result<OwnTexts
 
 pub(crate) async fn show(context: AdminContext, Path(tag): Path<String>) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&texts_of(&context.app, &config, &tag)?).show(&context, config.revision, Notice::None)
+    editor(&texts_of(&context.app, &config, &tag)?).show(&context, config.revision, PageNotice::None)
 }
 
 pub(crate) async fn save(
     context: AdminContext,
     Path(tag): Path<String>,
-    Upload(form): Upload,
+    MultipartForm(form): MultipartForm,
 ) -> Result<Response, PageError> {
     let config = context.seen(&form).await?;
     let texts = texts_of(&context.app, &config, &tag)?;
-    let mut fields = Fields::new(form);
+    let mut fields = FormReader::new(form);
     let own = read(&fields, &context.app.settings.locales, texts.language());
-    let own = own.inspect_err(|why| fields.refuse(FILE, why)).unwrap_or_default();
-    let edit = Edit::new(&mut fields, with_texts(&config, texts.language(), own))?.merging();
-    let list = format!("{PART}/{}", texts.language());
+    let own = own.inspect_err(|why| fields.refuse(FILE_FIELD, why)).unwrap_or_default();
+    let edit = SubmittedEdit::new(&mut fields, with_texts(&config, texts.language(), own))?.merging();
+    let list = format!("{PAGE_PATH}/{}", texts.language());
     editor(&texts).save_and_go(&list, &context, &fields, edit, |problems| problems).await
 }

@@ -1,32 +1,32 @@
 //! Finds and changes the texts of one language.
 
-use super::{PART, named, texts_of, with_texts};
+use super::{PAGE_PATH, named, texts_of, with_texts};
 use crate::admin::context::AdminContext;
-use crate::admin::form::edit::{Edit, Editor, Notice};
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::{Input, Section};
-use crate::extract::Checked;
+use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::{EditInput, FormSection};
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render};
+use crate::view::{PageLayout, render};
 use askama::Template;
 use axum::extract::{OriginalUri, Path};
 use axum::response::Response;
-use passquorum_domain::config::Problem;
+use passquorum_domain::config::ConfigProblem;
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::{Texts, realm_texts};
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 use passquorum_text::unaccented;
 
-const TEXT: &str = "text";
+const TEXT_FIELD: &str = "text";
 const MAX_ROWS: usize = 50;
 
 #[derive(Template)]
 #[template(path = "admin/texts.html")]
-struct ListPage {
-    page: Page,
+struct TextListPage {
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
+    notice: PageNotice,
     tag: String,
     search: String,
     found: usize,
@@ -48,7 +48,8 @@ pub(crate) async fn list(
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let texts = texts_of(&context.app, &config, &tag)?;
-    let search = Form::parse(uri.query().unwrap_or("").as_bytes())?.text("search").unwrap_or("").to_owned();
+    let search =
+        FormData::parse(uri.query().unwrap_or("").as_bytes())?.text("search").unwrap_or("").to_owned();
     let words = unaccented(&search);
     let mut patterns = texts.patterns();
     let own = config.general.languages.texts.get(texts.language());
@@ -63,33 +64,41 @@ pub(crate) async fn list(
     let found = rows.len();
     rows.truncate(MAX_ROWS);
     let page = context.page(format!("Texts: {}", named(&texts)))?;
-    let notice = Notice::after(context.saved);
-    render(&ListPage { page, part: PART, notice, tag: texts.language().to_string(), search, found, rows })
+    let notice = PageNotice::after(context.saved);
+    render(&TextListPage {
+        page,
+        part: PAGE_PATH,
+        notice,
+        tag: texts.language().to_string(),
+        search,
+        found,
+        rows,
+    })
 }
 
-fn editor(texts: &Texts, key: &str) -> Result<Editor, Failure> {
+fn editor(texts: &Texts, key: &str) -> Result<EditForm, AppError> {
     let found = Texts::english().patterns().remove(key).zip(texts.patterns().remove(key));
-    let (english, text) = found.ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    let (english, text) = found.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
     let values: Vec<_> = realm_texts::values(key).map(|name| format!("{{ ${name} }}")).collect();
     let values = if values.is_empty() {
         String::new()
     } else {
         format!("You can use these placeholders: {}.", values.join(", "))
     };
-    let input = Input::text(
-        TEXT,
+    let input = EditInput::text(
+        TEXT_FIELD,
         "Text",
         "Leave it empty for the built-in text. The next page shows a preview.",
         &text,
     );
-    let list = format!("{PART}/{}", texts.language());
-    Ok(Editor {
+    let list = format!("{PAGE_PATH}/{}", texts.language());
+    Ok(EditForm {
         title: format!("Text {key}: {}", named(texts)),
-        part: PART,
+        part: PAGE_PATH,
         action: format!("{list}/texts/{key}"),
         sections: vec![
-            Section::note("In English", &[english]),
-            Section::new(texts.name(), "", vec![input.saying(&values)]),
+            FormSection::note("In English", &[english]),
+            FormSection::new(texts.name(), "", vec![input.saying(&values)]),
         ],
         related: vec![(list, "All texts of this language".to_owned())],
         buttons: Vec::new(),
@@ -104,21 +113,21 @@ pub(crate) async fn show(
     editor(&texts_of(&context.app, &config, &tag)?, &key)?.show(
         &context,
         config.revision,
-        Notice::after(context.saved),
+        PageNotice::after(context.saved),
     )
 }
 
 pub(crate) async fn save(
     context: AdminContext,
     Path((tag, key)): Path<(String, String)>,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.seen(&form).await?;
     let texts = texts_of(&context.app, &config, &tag)?;
     let editor = editor(&texts, &key)?;
     let language = texts.language();
-    let mut fields = Fields::new(form);
-    let typed = fields.paragraphs(TEXT).trim().to_owned();
+    let mut fields = FormReader::new(form);
+    let typed = fields.paragraphs(TEXT_FIELD).trim().to_owned();
     let mut own = config.general.languages.texts.get(language).cloned().unwrap_or_default();
     let usual = context.app.settings.locales.texts(language).patterns().remove(&key).unwrap_or_default();
     let shown = if typed.is_empty() { &usual } else { &typed };
@@ -128,7 +137,10 @@ pub(crate) async fn save(
         [1, 2, 5].into_iter().filter_map(|number| realm_texts::example(language, &key, shown, number).ok());
     let mut notes: Vec<_> = examples.map(|example| format!("Preview: {example}")).collect();
     notes.dedup();
-    let edit = Edit { notes, ..Edit::new(&mut fields, with_texts(&config, language, own))?.merging() };
-    let at_input = |problem| Problem { field: TEXT.to_owned(), ..problem };
+    let edit = SubmittedEdit {
+        notes,
+        ..SubmittedEdit::new(&mut fields, with_texts(&config, language, own))?.merging()
+    };
+    let at_input = |problem| ConfigProblem { field: TEXT_FIELD.to_owned(), ..problem };
     editor.save(&context, &fields, edit, |problems| problems.into_iter().map(at_input).collect()).await
 }

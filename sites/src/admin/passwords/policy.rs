@@ -1,32 +1,32 @@
 //! The form of one password policy. Before it is saved, it can show what the change means for the members of a group.
 
-use super::{PART, change, indexed, rule_form};
+use super::{PAGE_PATH, change, indexed, rule_form};
 use crate::admin::context::AdminContext;
-use crate::admin::form::edit::{Edit, Editor, Notice};
-use crate::admin::form::fields::{Fields, Step};
-use crate::admin::form::inputs::{Control, Input, Lookup, Section};
-use crate::admin::form::translations::Languages;
-use crate::admin::form::{described, lookup, translations};
-use crate::extract::Checked;
+use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};
+use crate::admin::form::fields::{EditStage, FormReader};
+use crate::admin::form::inputs::{EditInput, FormSection, InputControl, LookupKind};
+use crate::admin::form::translations::TranslationLanguages;
+use crate::admin::form::{lookup, setting_inputs, translations};
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::extract::Path;
 use axum::response::Response;
-use passquorum_domain::config::{ConfigChange, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigChange, ConfigProblem, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::password_policy::{PasswordPolicy, PasswordScope, PolicyMessage, PolicyMode};
 use passquorum_domain::ports::{ObjectKind, fresh_uuid};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ConnectionId, PolicyId};
 use passquorum_sites_engine::configuration::settings::password as settings;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::passwords::what_if::what_if;
 
-pub(in crate::admin) const NEW: &str = "/admin/passwords/policies/new";
-const PLACE: &str = "place";
-const WHAT_IF: &str = "what_if";
+pub(in crate::admin) const NEW_POLICY_PATH: &str = "/admin/passwords/policies/new";
+const POSITION_FIELD: &str = "place";
+const WHAT_IF_FIELD: &str = "what_if";
 
 pub(super) fn path(id: PolicyId) -> String {
-    format!("{PART}/policies/{id}")
+    format!("{PAGE_PATH}/policies/{id}")
 }
 
 fn scope_field(connection: ConnectionId) -> String {
@@ -50,63 +50,75 @@ fn stored_or_new(config: &RealmConfig, id: PolicyId) -> PasswordPolicy {
     })
 }
 
-pub(super) fn editor(policy: &PasswordPolicy, config: &RealmConfig, languages: &Languages) -> Editor {
+pub(super) fn editor(
+    policy: &PasswordPolicy,
+    config: &RealmConfig,
+    languages: &TranslationLanguages,
+) -> EditForm {
     let place = place_of(config, policy.id);
-    let mut first = described::inputs("", settings::POLICY, policy);
+    let mut first = setting_inputs::inputs("", settings::POLICY_SETTINGS, policy);
     let hint = "1 is the first. Only the first enabled policy that matches a user applies.";
-    first.push(Input::number(
-        PLACE,
+    first.push(EditInput::number(
+        POSITION_FIELD,
         "Priority",
         hint,
         place.unwrap_or(config.general.passwords.policies.len()) + 1,
     ));
-    let mut sections =
-        vec![Section::new("Password policy", "Its rules apply in addition to those of the domain.", first)];
+    let mut sections = vec![FormSection::new(
+        "Password policy",
+        "Its rules apply in addition to those of the domain.",
+        first,
+    )];
     sections.extend(config.user_connections().map(|connection| {
         let at = scope_field(connection.id);
         let scope = policy.scope.iter().find(|scope| scope.connection == connection.id);
         let names = |setting, names: Option<&Vec<DistinguishedName>>| {
             let lines: Vec<_> = names.into_iter().flatten().map(DistinguishedName::as_str).collect();
-            described::own(&at, setting, Control::Lines(lines.join("\n")))
+            setting_inputs::own(&at, setting, InputControl::Lines(lines.join("\n")))
         };
         let inputs = vec![
-            Input::check(&at, &format!("For users of {}", connection.alias), "", scope.is_some()),
-            names(&settings::OUS, scope.map(|scope| &scope.ous)).looking_up(Lookup::ous(connection.id)),
-            names(&settings::GROUPS, scope.map(|scope| &scope.groups))
-                .looking_up(Lookup::groups(connection.id)),
+            EditInput::check(&at, &format!("For users of {}", connection.alias), "", scope.is_some()),
+            names(&settings::SCOPE_OUS, scope.map(|scope| &scope.ous))
+                .looking_up(LookupKind::ous(connection.id)),
+            names(&settings::SCOPE_GROUPS, scope.map(|scope| &scope.groups))
+                .looking_up(LookupKind::groups(connection.id)),
         ];
         let note = "Enter one name per line. With both OUs and groups, a user needs both.";
-        Section::new(format!("Users in {}", connection.alias), note, inputs)
+        FormSection::new(format!("Users in {}", connection.alias), note, inputs)
     }));
     let mut sections: Vec<_> = sections.into_iter().map(|section| section.in_tab("Name and users")).collect();
     sections.extend(
         rule_form::sections(&policy.rules, languages).into_iter().map(|section| section.in_tab("Rules")),
     );
     let message = policy.message.clone().unwrap_or_default();
-    let mut inputs = vec![described::own("message", &settings::MESSAGE, Control::Line(message.text.clone()))];
-    inputs.extend(languages.lines("message.texts", settings::MESSAGE.label, &message.texts));
-    inputs.extend(described::inputs("message", &[settings::HIDES_RULES], &message));
-    let section = Section::new("Custom message", "", inputs).in_tab("Rules");
+    let mut inputs = vec![setting_inputs::own(
+        "message",
+        &settings::CUSTOM_MESSAGE,
+        InputControl::Line(message.text.clone()),
+    )];
+    inputs.extend(languages.lines("message.texts", settings::CUSTOM_MESSAGE.label, &message.texts));
+    inputs.extend(setting_inputs::inputs("message", &[settings::HIDES_RULES], &message));
+    let section = FormSection::new("Custom message", "", inputs).in_tab("Rules");
     sections.push(if policy.message.is_some() { section } else { section.folded() });
     let hint = "Before anything is saved, you see how many of its members would get which rules.";
-    sections.push(Section::new(
+    sections.push(FormSection::new(
         "What would change",
         "",
         vec![
-            Input::line(WHAT_IF, "Show the effect on this group", hint, "")
-                .looking_up(Lookup::Objects(ObjectKind::Group, None)),
+            EditInput::line(WHAT_IF_FIELD, "Show the effect on this group", hint, "")
+                .looking_up(LookupKind::Objects(ObjectKind::Group, None)),
         ],
     ));
     let title =
         place.map_or("New password policy".to_owned(), |_| format!("Password policy {}", policy.name));
     let buttons =
         Vec::from_iter(place.map(|_| (format!("{}/remove", path(policy.id)), "Remove this policy", true)));
-    Editor { buttons, ..super::editor(title, path(policy.id), sections) }
+    EditForm { buttons, ..super::editor(title, path(policy.id), sections) }
 }
 
 /// Reads the form back. Also returns the prefix of each rule's inputs.
 fn read(
-    fields: &mut Fields,
+    fields: &mut FormReader,
     present: &PasswordPolicy,
     config: &RealmConfig,
 ) -> (PasswordPolicy, Vec<String>) {
@@ -127,7 +139,12 @@ fn read(
     };
     let message = (message != PolicyMessage::default()).then_some(message);
     (
-        PasswordPolicy { scope, rules, message, ..described::read(fields, "", settings::POLICY, present) },
+        PasswordPolicy {
+            scope,
+            rules,
+            message,
+            ..setting_inputs::read(fields, "", settings::POLICY_SETTINGS, present)
+        },
         prefixes,
     )
 }
@@ -145,16 +162,16 @@ fn input_of(field: &str, place: usize, policy: &PasswordPolicy, prefixes: &[Stri
     Some(format!("{}.{}", scope_field(policy.scope.get(index)?.connection), part.split('[').next()?))
 }
 
-fn parse(id: &str) -> Result<PolicyId, Failure> {
-    id.parse().map_err(|_| Failure::new(ErrorCode::NotFound))
+fn parse(id: &str) -> Result<PolicyId, AppError> {
+    id.parse().map_err(|_| AppError::new(ErrorCode::NotFound))
 }
 
 async fn form(context: &AdminContext, id: PolicyId) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&stored_or_new(&config, id), &config, &Languages::of(&context.app)).show(
+    editor(&stored_or_new(&config, id), &config, &TranslationLanguages::of(&context.app)).show(
         context,
         config.revision,
-        Notice::None,
+        PageNotice::None,
     )
 }
 
@@ -167,46 +184,48 @@ pub(in crate::admin) async fn show(
     Path(id): Path<String>,
 ) -> Result<Response, PageError> {
     let id = parse(&id)?;
-    place_of(&*context.config().await?, id).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    place_of(&*context.config().await?, id).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
     form(&context, id).await
 }
 
 pub(in crate::admin) async fn save(
     context: AdminContext,
     Path(id): Path<String>,
-    Checked(posted): Checked,
+    CsrfCheckedForm(posted): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.seen(&posted).await?;
     let present = stored_or_new(&config, parse(&id)?);
-    let mut fields = Fields::new(posted);
-    let editor = editor(&present, &config, &Languages::of(&context.app));
+    let mut fields = FormReader::new(posted);
+    let editor = editor(&present, &config, &TranslationLanguages::of(&context.app));
     lookup::resolve(&context.app.ports, &config, &editor.sections, &mut fields).await;
     let (policy, prefixes) = read(&mut fields, &present, &config);
     let mut next = (*config.general.passwords).clone();
     next.policies.retain(|other| other.id != policy.id);
-    let place = fields.number(PLACE, 1_usize).saturating_sub(1).min(next.policies.len());
+    let place = fields.number(POSITION_FIELD, 1_usize).saturating_sub(1).min(next.policies.len());
     next.policies.insert(place, policy.clone());
     let change = change(&config, next);
     let notes = effects(&context, &mut fields, &config, &change).await?;
-    let edit = Edit { notes, ..Edit::new(&mut fields, change)?.merging() };
-    let located = |problem: Problem| Problem {
+    let edit = SubmittedEdit { notes, ..SubmittedEdit::new(&mut fields, change)?.merging() };
+    let located = |problem: ConfigProblem| ConfigProblem {
         field: input_of(&problem.field, place, &policy, &prefixes).unwrap_or(problem.field),
         ..problem
     };
     editor
-        .save_and_go(PART, &context, &fields, edit, |problems| problems.into_iter().map(&located).collect())
+        .save_and_go(PAGE_PATH, &context, &fields, edit, |problems| {
+            problems.into_iter().map(&located).collect()
+        })
         .await
 }
 
 /// What the change means for the group that the administrator has named, if any.
 async fn effects(
     context: &AdminContext,
-    fields: &mut Fields,
+    fields: &mut FormReader,
     config: &RealmConfig,
     change: &ConfigChange,
-) -> Result<Vec<String>, Failure> {
-    let typed = fields.text(WHAT_IF);
-    let is_asked = !typed.is_empty() && fields.is_readable() && Step::of(fields) == Step::Sent;
+) -> Result<Vec<String>, AppError> {
+    let typed = fields.text(WHAT_IF_FIELD);
+    let is_asked = !typed.is_empty() && fields.is_readable() && EditStage::of(fields) == EditStage::Submitted;
     let Some(next) = is_asked.then(|| config.with(change.clone()).ok()).flatten() else {
         return Ok(Vec::new());
     };
@@ -220,7 +239,7 @@ async fn effects(
         Ok(effects) if effects.is_empty() => vec![format!("{typed} has no members.")],
         Ok(effects) => effects.iter().map(ToString::to_string).collect(),
         Err(why) => {
-            fields.refuse(WHAT_IF, &why);
+            fields.refuse(WHAT_IF_FIELD, &why);
             Vec::new()
         }
     })
@@ -229,13 +248,13 @@ async fn effects(
 pub(in crate::admin) async fn remove(
     context: AdminContext,
     Path(id): Path<String>,
-    Checked(posted): Checked,
+    CsrfCheckedForm(posted): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let mut next = (*config.general.passwords).clone();
     let removed = next
         .policies
-        .remove(place_of(&config, parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?);
-    let editor = editor(&removed, &config, &Languages::of(&context.app));
+        .remove(place_of(&config, parse(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?);
+    let editor = editor(&removed, &config, &TranslationLanguages::of(&context.app));
     super::propose_removal(&context, editor, posted, change(&config, next)).await
 }

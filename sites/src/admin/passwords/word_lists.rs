@@ -1,57 +1,64 @@
 //! The form for word lists. It has a section for each list, and an empty one for a further list.
 
-use super::{PART, change};
+use super::{PAGE_PATH, change};
 use crate::admin::context::AdminContext;
-use crate::admin::form::edit::{Edit, Editor, Notice};
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::{Input, Section};
+use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::{EditInput, FormSection};
 use crate::admin::form::word_list;
-use crate::extract::Checked;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::response::Response;
 use passquorum_domain::config::passwords::PasswordSettings;
-use passquorum_domain::config::{Problem, RealmConfig};
-use passquorum_rules::words::{WordLists, Words};
+use passquorum_domain::config::{ConfigProblem, RealmConfig};
+use passquorum_rules::words::{WordList, WordLists};
 
-pub(in crate::admin) const PATH: &str = "/admin/passwords/word-lists";
-const NEW_NAME: &str = "new.name";
-const NEW_WORDS: &str = "new.words";
+pub(in crate::admin) const WORD_LISTS_PATH: &str = "/admin/passwords/word-lists";
+const NEW_NAME_FIELD: &str = "new.name";
+const NEW_WORDS_FIELD: &str = "new.words";
 
 /// The name of a list's input, which is also the path of its problems.
 fn field(name: &str) -> String {
     format!("general.passwords.word_lists.{name}")
 }
 
-pub(super) fn editor(config: &RealmConfig) -> Editor {
+pub(super) fn editor(config: &RealmConfig) -> EditForm {
     let hint = "One per line, of 3 to 50 characters. Uppercase and lowercase letters are treated alike.";
-    let section = |(name, words): (&String, &Words)| {
-        let input = Input::text(field(name), &format!("Words of {name}"), hint, words.as_lines());
-        Section::new(name, "Delete all words to remove the list.", vec![input])
+    let section = |(name, words): (&String, &WordList)| {
+        let input = EditInput::text(field(name), &format!("Words of {name}"), hint, words.as_lines());
+        FormSection::new(name, "Delete all words to remove the list.", vec![input])
     };
     let mut sections: Vec<_> = config.general.passwords.word_lists.iter().map(section).collect();
-    let name = Input::line(NEW_NAME, "Name of a new word list", "Lowercase letters, digits and hyphens.", "");
+    let name = EditInput::line(
+        NEW_NAME_FIELD,
+        "Name of a new word list",
+        "Lowercase letters, digits and hyphens.",
+        "",
+    );
     let note = "The Dictionary rule of a password policy refuses the words in the lists that it names. All lists together may have about 50,000 words.";
-    sections.push(Section::new(
+    sections.push(FormSection::new(
         "New list",
         note,
-        vec![name, Input::text(NEW_WORDS, "Words of the new list", hint, "")],
+        vec![name, EditInput::text(NEW_WORDS_FIELD, "Words of the new list", hint, "")],
     ));
-    super::editor("Word lists", PATH, sections)
+    super::editor("Word lists", WORD_LISTS_PATH, sections)
 }
 
-fn read(fields: &mut Fields, present: &WordLists) -> WordLists {
-    let typed = |input: &str, stored: &Words| -> Words {
+fn read(fields: &mut FormReader, present: &WordLists) -> WordLists {
+    let typed = |input: &str, stored: &WordList| -> WordList {
         word_list::words(fields.raw(input), stored.iter()).iter().map(String::as_str).collect()
     };
     let stored = present.iter().map(|(name, words)| (name.clone(), typed(&field(name), words)));
     let mut lists: WordLists = stored.filter(|(_, words)| !words.is_empty()).collect();
-    let name = fields.text(NEW_NAME);
-    let words = typed(NEW_WORDS, &Words::default());
+    let name = fields.text(NEW_NAME_FIELD);
+    let words = typed(NEW_WORDS_FIELD, &WordList::default());
     match (name.is_empty(), words.is_empty()) {
         (true, true) => {}
-        (true, false) => fields.refuse(NEW_NAME, "give the list a name"),
-        (false, true) => fields.refuse(NEW_WORDS, "enter at least one word"),
-        (false, false) if lists.contains_key(&name) => fields.refuse(NEW_NAME, "another list has this name"),
+        (true, false) => fields.refuse(NEW_NAME_FIELD, "give the list a name"),
+        (false, true) => fields.refuse(NEW_WORDS_FIELD, "enter at least one word"),
+        (false, false) if lists.contains_key(&name) => {
+            fields.refuse(NEW_NAME_FIELD, "another list has this name")
+        }
         (false, false) => drop(lists.insert(name, words)),
     }
     lists
@@ -59,27 +66,33 @@ fn read(fields: &mut Fields, present: &WordLists) -> WordLists {
 
 pub(in crate::admin) async fn show(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&config).show(&context, config.revision, Notice::None)
+    editor(&config).show(&context, config.revision, PageNotice::None)
 }
 
 pub(in crate::admin) async fn save(
     context: AdminContext,
-    Checked(posted): Checked,
+    CsrfCheckedForm(posted): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let editor = editor(&config);
-    let mut fields = Fields::new(posted);
+    let mut fields = FormReader::new(posted);
     fields.add_unseen(&editor.sections);
     let word_lists = read(&mut fields, &config.general.passwords.word_lists);
-    let edit = Edit::new(
+    let edit = SubmittedEdit::new(
         &mut fields,
         change(&config, PasswordSettings { word_lists, ..(*config.general.passwords).clone() }),
     )?;
-    let new = field(&fields.text(NEW_NAME));
-    let located = |problem: Problem| {
-        if problem.field == new { Problem { field: NEW_WORDS.to_owned(), ..problem } } else { problem }
+    let new = field(&fields.text(NEW_NAME_FIELD));
+    let located = |problem: ConfigProblem| {
+        if problem.field == new {
+            ConfigProblem { field: NEW_WORDS_FIELD.to_owned(), ..problem }
+        } else {
+            problem
+        }
     };
     editor
-        .save_and_go(PART, &context, &fields, edit, |problems| problems.into_iter().map(&located).collect())
+        .save_and_go(PAGE_PATH, &context, &fields, edit, |problems| {
+            problems.into_iter().map(&located).collect()
+        })
         .await
 }

@@ -1,56 +1,60 @@
 //! Builds and reads the section of a policy's form with its enforcement rules.
 
-use crate::admin::form::described;
-use crate::admin::form::fields::Fields;
+use crate::admin::form::fields::FormReader;
 use crate::admin::form::groups::{group_inputs, read_groups};
-use crate::admin::form::inputs::{Control, Input, Section};
+use crate::admin::form::inputs::{EditInput, FormSection, InputControl};
+use crate::admin::form::setting_inputs;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
 use passquorum_sites_engine::configuration::settings::policy as settings;
 use std::collections::BTreeSet;
 
-const AT: &str = "enforcement";
-const REGISTRATION: &str = "enforcement.registration";
-const PASSWORD_EXPIRY: &str = "enforcement.password_expiry";
+const FIELD_PREFIX: &str = "enforcement";
+const REGISTRATION_PREFIX: &str = "enforcement.registration";
+const PASSWORD_EXPIRY_PREFIX: &str = "enforcement.password_expiry";
 /// The form's defaults, in days.
-const AFTER_INVITATION: [u16; 2] = [7, 30];
-const BEFORE_EXPIRY: [u16; 3] = [1, 3, 14];
+const DEFAULT_DAYS_AFTER_INVITATION: [u16; 2] = [7, 30];
+const DEFAULT_DAYS_BEFORE_EXPIRY: [u16; 3] = [1, 3, 14];
 
 /// The section with a policy's values.
-pub(crate) fn section(rules: &EnforcementRules, config: &RealmConfig) -> Section {
+pub(crate) fn section(rules: &EnforcementRules, config: &RealmConfig) -> FormSection {
     let mut inputs = vec![
-        described::own(AT, &settings::REGISTRATION, Control::Check(rules.registration.is_some())),
+        setting_inputs::own(
+            FIELD_PREFIX,
+            &settings::REGISTRATION_REMINDER,
+            InputControl::Checkbox(rules.registration.is_some()),
+        ),
         days(
-            REGISTRATION,
+            REGISTRATION_PREFIX,
             "Remind them after (days)",
             "Days after the invitation, such as 7, 30. Leave empty to send no reminders.",
             rules.registration.as_ref(),
-            &AFTER_INVITATION,
+            &DEFAULT_DAYS_AFTER_INVITATION,
         ),
     ];
-    inputs.extend(left_out(REGISTRATION, "Not invited", rules.registration.as_ref(), config));
-    let reminds = Control::Check(rules.password_expiry.is_some());
-    inputs.push(described::own(AT, &settings::PASSWORD_EXPIRY, reminds));
+    inputs.extend(left_out(REGISTRATION_PREFIX, "Not invited", rules.registration.as_ref(), config));
+    let reminds = InputControl::Checkbox(rules.password_expiry.is_some());
+    inputs.push(setting_inputs::own(FIELD_PREFIX, &settings::EXPIRY_REMINDER, reminds));
     inputs.push(days(
-        PASSWORD_EXPIRY,
+        PASSWORD_EXPIRY_PREFIX,
         "Remind them before it expires (days)",
         "Days before the password expires, such as 14, 3, 1. A reminder never comes later than that.",
         rules.password_expiry.as_ref(),
-        &BEFORE_EXPIRY,
+        &DEFAULT_DAYS_BEFORE_EXPIRY,
     ));
-    inputs.extend(left_out(PASSWORD_EXPIRY, "Not reminded", rules.password_expiry.as_ref(), config));
+    inputs.extend(left_out(PASSWORD_EXPIRY_PREFIX, "Not reminded", rules.password_expiry.as_ref(), config));
     let note = "The service sends these emails once a day, or on the days in the general settings, to the addresses in the directory. Without a mail server it sends none.";
-    Section::new("Invitations and reminders", note, inputs)
+    FormSection::new("Invitations and reminders", note, inputs)
 }
 
-fn days(at: &str, label: &str, hint: &str, rule: Option<&ReminderRule>, proposed: &[u16]) -> Input {
+fn days(at: &str, label: &str, hint: &str, rule: Option<&ReminderRule>, proposed: &[u16]) -> EditInput {
     let numbers: Vec<u16> =
         rule.map_or_else(|| proposed.to_vec(), |rule| rule.days.iter().copied().collect());
     let numbers: Vec<String> = numbers.iter().map(ToString::to_string).collect();
-    Input::line(format!("{at}.days"), label, hint, &numbers.join(", "))
+    EditInput::line(format!("{at}.days"), label, hint, &numbers.join(", "))
 }
 
-fn left_out(at: &str, label: &str, rule: Option<&ReminderRule>, config: &RealmConfig) -> Vec<Input> {
+fn left_out(at: &str, label: &str, rule: Option<&ReminderRule>, config: &RealmConfig) -> Vec<EditInput> {
     let groups = rule.map(|rule| rule.except.as_slice()).unwrap_or_default();
     let mut inputs = group_inputs(&format!("{at}.except"), config, groups);
     for input in &mut inputs {
@@ -60,14 +64,14 @@ fn left_out(at: &str, label: &str, rule: Option<&ReminderRule>, config: &RealmCo
 }
 
 /// Reads [`section`] back.
-pub(crate) fn read(fields: &mut Fields, config: &RealmConfig) -> EnforcementRules {
+pub(crate) fn read(fields: &mut FormReader, config: &RealmConfig) -> EnforcementRules {
     EnforcementRules {
-        registration: rule(fields, REGISTRATION, config),
-        password_expiry: rule(fields, PASSWORD_EXPIRY, config),
+        registration: rule(fields, REGISTRATION_PREFIX, config),
+        password_expiry: rule(fields, PASSWORD_EXPIRY_PREFIX, config),
     }
 }
 
-fn rule(fields: &mut Fields, at: &str, config: &RealmConfig) -> Option<ReminderRule> {
+fn rule(fields: &mut FormReader, at: &str, config: &RealmConfig) -> Option<ReminderRule> {
     if !fields.is_checked(at) {
         return None;
     }

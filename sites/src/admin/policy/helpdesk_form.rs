@@ -1,42 +1,42 @@
 //! Shows a policy's helpdesk settings as sections of its form, and reads them back.
 
 use super::helpdesk_workflows;
-use crate::admin::form::fields::Fields;
+use crate::admin::form::fields::FormReader;
 use crate::admin::form::groups::{group_inputs, read_groups};
-use crate::admin::form::inputs::{Control, Input, Section};
-use crate::admin::form::{checkboxes, described};
+use crate::admin::form::inputs::{EditInput, FormSection, InputControl};
+use crate::admin::form::{checkboxes, setting_inputs};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::helpdesk::{CallerCheck, CallerVerification, HelpdeskPolicy};
 use passquorum_sites_engine::configuration::settings::helpdesk as settings;
 use uuid::Uuid;
 
-const AT: &str = "helpdesk";
-const GROUPS: &str = "helpdesk.groups";
-const DENIED: &str = "helpdesk.denied";
-const VERIFICATION: &str = "helpdesk.verification";
-const HOW: &str = "helpdesk.verification.how";
-const CHARACTERS: &str = "helpdesk.verification.characters";
+const FIELD_PREFIX: &str = "helpdesk";
+const GROUPS_FIELD: &str = "helpdesk.groups";
+const DENIED_GROUPS_FIELD: &str = "helpdesk.denied";
+const VERIFICATION_PREFIX: &str = "helpdesk.verification";
+const VERIFICATION_MODE_FIELD: &str = "helpdesk.verification.how";
+const CHARACTERS_FIELD: &str = "helpdesk.verification.characters";
 /// The number of characters that the form proposes.
-const USUAL_CHARACTERS: u32 = 3;
-const HOW_OPTIONS: [(&str, &str); 3] = [
+const DEFAULT_CHARACTER_COUNT: u32 = 3;
+const VERIFICATION_MODE_OPTIONS: [(&str, &str); 3] = [
     ("types", "The operator types the answer"),
     ("characters", "The operator types some characters of the answer"),
     ("sees", "The operator sees the answer and compares"),
 ];
 
 /// How answers are compared, and how many characters of each.
-fn how(how: CallerCheck) -> [Input; 2] {
+fn how(how: CallerCheck) -> [EditInput; 2] {
     let (value, characters) = match how {
-        CallerCheck::OperatorTypes => ("types", USUAL_CHARACTERS),
+        CallerCheck::OperatorTypes => ("types", DEFAULT_CHARACTER_COUNT),
         CallerCheck::Characters(count) => ("characters", count),
-        CallerCheck::OperatorSees => ("sees", USUAL_CHARACTERS),
+        CallerCheck::OperatorSees => ("sees", DEFAULT_CHARACTER_COUNT),
     };
-    let options = HOW_OPTIONS.map(|(key, label)| (key.to_owned(), label.to_owned())).into();
-    let choice = Control::Choice { value: value.to_owned(), options };
+    let options = VERIFICATION_MODE_OPTIONS.map(|(key, label)| (key.to_owned(), label.to_owned())).into();
+    let choice = InputControl::Choice { value: value.to_owned(), options };
     [
-        described::own(VERIFICATION, &settings::HOW, choice),
-        Input::number(
-            CHARACTERS,
+        setting_inputs::own(VERIFICATION_PREFIX, &settings::ANSWER_COMPARISON, choice),
+        EditInput::number(
+            CHARACTERS_FIELD,
             "Characters of each answer",
             "1 to 8. Used when the operator types some characters of the answer. Their positions are random.",
             characters,
@@ -45,49 +45,79 @@ fn how(how: CallerCheck) -> [Input; 2] {
 }
 
 /// The sections with a policy's values: who works there, and what they may do.
-pub(crate) fn sections(helpdesk: &HelpdeskPolicy, config: &RealmConfig) -> [Section; 4] {
-    let verification = helpdesk.verification.unwrap_or(CallerVerification::PROPOSED);
-    let tasks =
-        Section::new("What the helpdesk may do", "", described::inputs(AT, settings::TASKS, helpdesk));
-    let verifies = Control::Check(helpdesk.verification.is_some());
-    let mut inputs = vec![described::own(AT, &settings::VERIFIES, verifies)];
-    inputs.extend(described::inputs(VERIFICATION, settings::VERIFICATION, &verification));
+pub(crate) fn sections(helpdesk: &HelpdeskPolicy, config: &RealmConfig) -> [FormSection; 4] {
+    let verification = helpdesk.verification.unwrap_or(CallerVerification::FORM_DEFAULT);
+    let tasks = FormSection::new(
+        "What the helpdesk may do",
+        "",
+        setting_inputs::inputs(FIELD_PREFIX, settings::TASK_SETTINGS, helpdesk),
+    );
+    let verifies = InputControl::Checkbox(helpdesk.verification.is_some());
+    let mut inputs = vec![setting_inputs::own(FIELD_PREFIX, &settings::VERIFICATION_REQUIRED, verifies)];
+    inputs.extend(setting_inputs::inputs(
+        VERIFICATION_PREFIX,
+        settings::VERIFICATION_SETTINGS,
+        &verification,
+    ));
     inputs.extend(how(verification.how));
     let mut factors = checkboxes::factors(&config.general.factors, &helpdesk.caller_factors);
     factors.retain(|(factor, _)| !factor.traits().needs_browser);
-    inputs.extend(checkboxes::inputs(AT, &settings::CALLER_FACTORS, factors, &helpdesk.caller_factors));
-    inputs.extend(described::inputs(AT, &[settings::ANOTHER_WAY], helpdesk));
+    inputs.extend(checkboxes::inputs(
+        FIELD_PREFIX,
+        &settings::CALLER_FACTORS,
+        factors,
+        &helpdesk.caller_factors,
+    ));
+    inputs.extend(setting_inputs::inputs(FIELD_PREFIX, &[settings::MANUAL_VERIFICATION], helpdesk));
     let note = "Members of these groups may help the users of this policy only. Helpdesk operators under Roles may help the users of every policy.";
-    let groups = Section::new("Helpdesk", note, group_inputs(GROUPS, config, &helpdesk.groups));
+    let groups = FormSection::new("Helpdesk", note, group_inputs(GROUPS_FIELD, config, &helpdesk.groups));
     let note = "Members of these groups may not help the users of this policy, even if they may help all others. If a group in this list no longer exists in its domain, no operator of that domain may help these users.";
-    let denied =
-        Section::new("Operators who may not help", note, group_inputs(DENIED, config, &helpdesk.denied));
-    [groups.reserved(), denied.reserved(), tasks, Section::new("Caller verification", "", inputs).folded()]
+    let denied = FormSection::new(
+        "Operators who may not help",
+        note,
+        group_inputs(DENIED_GROUPS_FIELD, config, &helpdesk.denied),
+    );
+    [
+        groups.reserved(),
+        denied.reserved(),
+        tasks,
+        FormSection::new("Caller verification", "", inputs).folded(),
+    ]
 }
 
 /// Reads [`sections`] back, and the workflows.
 pub(crate) fn read(
-    fields: &mut Fields,
+    fields: &mut FormReader,
     present: &HelpdeskPolicy,
     config: &RealmConfig,
     fresh: impl FnMut() -> Uuid,
 ) -> HelpdeskPolicy {
-    let before = present.verification.unwrap_or(CallerVerification::PROPOSED);
-    let characters = fields.number(CHARACTERS, USUAL_CHARACTERS);
+    let before = present.verification.unwrap_or(CallerVerification::FORM_DEFAULT);
+    let characters = fields.number(CHARACTERS_FIELD, DEFAULT_CHARACTER_COUNT);
     let verification = CallerVerification {
-        how: match fields.raw(HOW) {
+        how: match fields.raw(VERIFICATION_MODE_FIELD) {
             "characters" => CallerCheck::Characters(characters),
             "sees" => CallerCheck::OperatorSees,
             _ => CallerCheck::OperatorTypes,
         },
-        ..described::read(fields, VERIFICATION, settings::VERIFICATION, &before)
+        ..setting_inputs::read(fields, VERIFICATION_PREFIX, settings::VERIFICATION_SETTINGS, &before)
     };
     HelpdeskPolicy {
-        groups: read_groups(fields, GROUPS, config),
-        denied: read_groups(fields, DENIED, config),
+        groups: read_groups(fields, GROUPS_FIELD, config),
+        denied: read_groups(fields, DENIED_GROUPS_FIELD, config),
         workflows: helpdesk_workflows::read(fields, &present.workflows, fresh),
-        verification: fields.is_checked(VERIFICATION).then_some(verification),
-        caller_factors: checkboxes::read(fields, AT, &settings::CALLER_FACTORS, &present.caller_factors),
-        ..described::read(fields, AT, &[settings::TASKS, &[settings::ANOTHER_WAY]].concat(), present)
+        verification: fields.is_checked(VERIFICATION_PREFIX).then_some(verification),
+        caller_factors: checkboxes::read(
+            fields,
+            FIELD_PREFIX,
+            &settings::CALLER_FACTORS,
+            &present.caller_factors,
+        ),
+        ..setting_inputs::read(
+            fields,
+            FIELD_PREFIX,
+            &[settings::TASK_SETTINGS, &[settings::MANUAL_VERIFICATION]].concat(),
+            present,
+        )
     }
 }

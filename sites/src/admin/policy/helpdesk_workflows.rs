@@ -1,19 +1,19 @@
 //! Shows a policy's helpdesk workflows as sections of its form, and reads them back. Each workflow has one section. An
 //! empty one follows if there is room for another workflow.
 
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::{Input, Section};
-use crate::admin::form::translations::Languages;
-use crate::admin::form::{custom, translations};
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::{EditInput, FormSection};
+use crate::admin::form::translations::TranslationLanguages;
+use crate::admin::form::{custom_activity, translations};
 use passquorum_domain::policy::helpdesk::{HelpdeskTask, HelpdeskWorkflow, TaskOrder};
 use passquorum_domain::policy::workflow::CustomActivity;
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_domain::types::translations::Translations;
 use uuid::Uuid;
 
-const NOTE: &str = "An operator runs these tasks in one step. The workflow stops at the first task that fails. It may contain tasks that are not allowed above.";
+const WORKFLOW_NOTE: &str = "An operator runs these tasks in one step. The workflow stops at the first task that fails. It may contain tasks that are not allowed above.";
 
-const FIRST: &str = "The operator fills in the form before the first task. Your script and command then check it, as in a custom activity. Save first: the settings of the form then appear below. The script finds the operator's logon name in run.values.operator. The audit records the value of a field named note, or the note that the script sets.";
+const INITIAL_FORM_NOTE: &str = "The operator fills in the form before the first task. Your script and command then check it, as in a custom activity. Save first: the settings of the form then appear below. The script finds the operator's logon name in run.values.operator. The audit records the value of a field named note, or the note that the script sets.";
 
 fn field(index: usize, name: &str) -> String {
     format!("helpdesk.workflows[{index}].{name}")
@@ -25,21 +25,25 @@ fn places(workflows: &[HelpdeskWorkflow]) -> impl Iterator<Item = (usize, Option
 }
 
 /// The sections with their values.
-pub(crate) fn sections(workflows: &[HelpdeskWorkflow], languages: &Languages) -> Vec<Section> {
+pub(crate) fn sections(workflows: &[HelpdeskWorkflow], languages: &TranslationLanguages) -> Vec<FormSection> {
     let section = |(index, workflow): (usize, Option<&HelpdeskWorkflow>)| {
         let title = workflow.map_or_else(
             || "New helpdesk workflow".to_owned(),
             |workflow| format!("Helpdesk: {}", workflow.name),
         );
-        Section::new(title, NOTE, inputs(index, workflow, languages))
+        FormSection::new(title, WORKFLOW_NOTE, inputs(index, workflow, languages))
             .only_with(field(index, "name"))
-            .with_rare(Input::is_translation)
+            .with_rare(EditInput::is_translation)
             .folded()
     };
     places(workflows).map(section).collect()
 }
 
-fn inputs(index: usize, workflow: Option<&HelpdeskWorkflow>, languages: &Languages) -> Vec<Input> {
+fn inputs(
+    index: usize,
+    workflow: Option<&HelpdeskWorkflow>,
+    languages: &TranslationLanguages,
+) -> Vec<EditInput> {
     let none = Translations::default();
     let text = |of: fn(&HelpdeskWorkflow) -> &String| workflow.map_or("", |workflow| of(workflow));
     let names = workflow.map_or(&none, |workflow| &workflow.names);
@@ -48,20 +52,20 @@ fn inputs(index: usize, workflow: Option<&HelpdeskWorkflow>, languages: &Languag
     let hint = format!("One per line, in the order in which they run. You can use: {}.", all.join(", "));
     let tasks = workflow.into_iter().flat_map(|workflow| workflow.tasks.iter());
     let mut inputs = vec![
-        Input::line(
+        EditInput::line(
             field(index, "name"),
             "Name",
             "Leave name and tasks empty for no workflow.",
             text(|w| &w.name),
         ),
-        Input::lines(field(index, "tasks"), "Tasks", &hint, tasks),
-        Input::check(
+        EditInput::lines(field(index, "tasks"), "Tasks", &hint, tasks),
+        EditInput::check(
             field(index, "enabled"),
             "Offered to operators",
             "Otherwise no operator can use it.",
             workflow.is_none_or(|workflow| workflow.enabled),
         ),
-        Input::line(
+        EditInput::line(
             field(index, "description"),
             "Description",
             "Tells operators when to use this workflow.",
@@ -72,14 +76,14 @@ fn inputs(index: usize, workflow: Option<&HelpdeskWorkflow>, languages: &Languag
     inputs.extend(languages.lines(&field(index, "descriptions"), "Description", descriptions));
     let at = field(index, "first");
     let first = workflow.and_then(|workflow| workflow.first.as_ref());
-    inputs.push(Input::check(&at, "Start with a custom form", FIRST, first.is_some()));
-    inputs.extend(first.into_iter().flat_map(|first| custom::inputs(&at, first, languages)));
+    inputs.push(EditInput::check(&at, "Start with a custom form", INITIAL_FORM_NOTE, first.is_some()));
+    inputs.extend(first.into_iter().flat_map(|first| custom_activity::inputs(&at, first, languages)));
     inputs
 }
 
 /// Reads [`sections`] back.
 pub(crate) fn read(
-    fields: &mut Fields,
+    fields: &mut FormReader,
     present: &[HelpdeskWorkflow],
     mut fresh: impl FnMut() -> Uuid,
 ) -> Vec<HelpdeskWorkflow> {
@@ -102,7 +106,7 @@ pub(crate) fn read(
         let at = field(index, "first");
         let first = fields.is_checked(&at).then(|| {
             if before.is_some_and(|before| before.first.is_some()) {
-                custom::read(fields, &at)
+                custom_activity::read(fields, &at)
             } else {
                 CustomActivity { name: name.clone(), names: names.clone(), ..CustomActivity::default() }
             }
@@ -125,5 +129,5 @@ pub(crate) fn read(
 /// workflow begins with.
 pub(crate) fn input_of(path: &str) -> Option<String> {
     let (workflow, of_form) = path.strip_prefix("helpdesk.workflows[")?.split_once("].first.")?;
-    Some(format!("helpdesk.workflows[{workflow}].first.{}", custom::input_at(of_form)))
+    Some(format!("helpdesk.workflows[{workflow}].first.{}", custom_activity::input_at(of_form)))
 }

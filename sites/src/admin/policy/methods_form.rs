@@ -1,10 +1,10 @@
 //! The tab *Methods* of a policy: its list of methods, its safeguards, and the ways in that result.
 
-use crate::admin::form::fields::Fields;
+use crate::admin::form::fields::FormReader;
 use crate::admin::form::groups::{group_inputs, read_groups};
-use crate::admin::form::inputs::{Input, Section};
+use crate::admin::form::inputs::{EditInput, FormSection};
 use crate::admin::form::requirement::{privileged_inputs, read_privileged, read_requirement};
-use crate::admin::form::{checkboxes, described};
+use crate::admin::form::{checkboxes, setting_inputs};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::policy::ManagementPolicy;
@@ -14,21 +14,22 @@ use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
-use passquorum_sites_engine::configuration::settings::factors::REQUIREMENT;
+use passquorum_sites_engine::configuration::attack_paths::AttackPathAnalysis;
+use passquorum_sites_engine::configuration::default_policy;
+use passquorum_sites_engine::configuration::settings::factors::REQUIREMENT_SETTINGS;
 use passquorum_sites_engine::configuration::settings::policy::{
-    FIRST_PASSWORD, GUESSES, OFFERED_METHODS, PROTECTED_GROUPS, QUESTIONS_UNTIL, SAFEGUARDS,
+    FIRST_PASSWORD, GUESS_LIMIT_SETTINGS, OFFERED_METHODS, PROTECTED_GROUPS, QUESTIONS_UNTIL,
+    SAFEGUARD_SETTINGS,
 };
-use passquorum_sites_engine::configuration::starter;
-use passquorum_sites_engine::configuration::ways_in::WayAnalysis;
 use passquorum_sites_engine::ports::Ports;
 
-const AT: &str = "methods";
-const NEEDS: &str = "methods.needs";
-const COUNT: &str = "methods.needs.methods";
-const GROUPS: &str = "safeguards.protected_groups";
+const FIELD_PREFIX: &str = "methods";
+const REQUIREMENT_PREFIX: &str = "methods.needs";
+const METHOD_COUNT_FIELD: &str = "methods.needs.methods";
+const PROTECTED_GROUPS_FIELD: &str = "safeguards.protected_groups";
 /// The time that the form proposes for users to move away from questions, and their reminders in days.
-const MOVE: Span = Span::days(90);
-const REMINDERS: [u16; 3] = [14, 45, 75];
+const DEFAULT_MIGRATION_PERIOD: Span = Span::days(90);
+const DEFAULT_REMINDER_DAYS: [u16; 3] = [14, 45, 75];
 
 /// What the tab needs to know beyond the configuration.
 #[derive(Default)]
@@ -42,7 +43,7 @@ pub struct MethodsContext {
 impl MethodsContext {
     pub(crate) fn of(ports: &Ports, config: &RealmConfig) -> Self {
         let level = ports.consensus.local().level();
-        Self { factors: starter::factors(ports, config), level, now: ports.now() }
+        Self { factors: default_policy::factors(ports, config), level, now: ports.now() }
     }
 }
 
@@ -50,7 +51,7 @@ pub(super) fn sections(
     policy: &ManagementPolicy,
     config: &RealmConfig,
     context: &MethodsContext,
-) -> Vec<Section> {
+) -> Vec<FormSection> {
     let mut list = policy.closest_methods();
     let factors = checkboxes::factors(&context.factors, list.factors()).into_iter();
     let basic = [
@@ -65,35 +66,54 @@ pub(super) fn sections(
         .map(|(factor, label)| (ListedMethod::Factor(factor), label, ""))
         .chain(basic.map(|(method, label, hint)| (method, label.to_owned(), hint)));
     let checkbox = |(method, label, hint): (ListedMethod, String, &str)| {
-        Input::check(format!("{AT}.offered.{method}"), &label, hint, list.offered.contains(&method))
+        EditInput::check(
+            format!("{FIELD_PREFIX}.offered.{method}"),
+            &label,
+            hint,
+            list.offered.contains(&method),
+        )
     };
     let mut offered: Vec<_> = options.map(checkbox).collect();
     if policy.uses_questions() {
         if list.offers_questions() {
-            list.questions_until = Some(Date::of(context.now.plus(MOVE)));
+            list.questions_until = Some(Date::of(context.now.plus(DEFAULT_MIGRATION_PERIOD)));
         }
-        offered.extend(described::inputs(AT, &[QUESTIONS_UNTIL], &list));
+        offered.extend(setting_inputs::inputs(FIELD_PREFIX, &[QUESTIONS_UNTIL], &list));
     }
-    let needs = Section::new("What a reset needs", "", described::inputs(NEEDS, REQUIREMENT, &list.needs));
-    let mut safeguards = described::inputs("safeguards", SAFEGUARDS, &policy.safeguards);
-    let groups = group_inputs(GROUPS, config, &policy.safeguards.protected_groups).into_iter();
+    let needs = FormSection::new(
+        "What a reset needs",
+        "",
+        setting_inputs::inputs(REQUIREMENT_PREFIX, REQUIREMENT_SETTINGS, &list.needs),
+    );
+    let mut safeguards = setting_inputs::inputs("safeguards", SAFEGUARD_SETTINGS, &policy.safeguards);
+    let groups =
+        group_inputs(PROTECTED_GROUPS_FIELD, config, &policy.safeguards.protected_groups).into_iter();
     safeguards.extend(groups.map(|input| {
-        Input { label: format!("{}: {}", PROTECTED_GROUPS.label, input.label), ..input }
+        EditInput { label: format!("{}: {}", PROTECTED_GROUPS.label, input.label), ..input }
             .saying(PROTECTED_GROUPS.hint)
     }));
-    let ways_in = WayAnalysis::new(config, context.level, context.now).audit(policy).sentences();
+    let ways_in = AttackPathAnalysis::new(config, context.level, context.now).audit(policy).sentences();
     vec![
-        Section::new(OFFERED_METHODS.label, note(policy, context), offered),
-        needs.with_rare(|input| input.name != COUNT && list.needs.is_usual()),
-        Section::note("The weakest way in, as last saved", &ways_in),
-        Section::new("Privileged users", "", privileged_inputs(AT, list.privileged.as_ref(), config))
-            .folded(),
-        Section::new("Safeguards", "", safeguards).reserved(),
-        Section::new("Guesses", "", described::inputs("safeguards", GUESSES, &policy.safeguards)).reserved(),
-        Section::new(
+        FormSection::new(OFFERED_METHODS.label, note(policy, context), offered),
+        needs.with_rare(|input| input.name != METHOD_COUNT_FIELD && list.needs.is_usual()),
+        FormSection::note("The weakest way in, as last saved", &ways_in),
+        FormSection::new(
+            "Privileged users",
+            "",
+            privileged_inputs(FIELD_PREFIX, list.privileged.as_ref(), config),
+        )
+        .folded(),
+        FormSection::new("Safeguards", "", safeguards).reserved(),
+        FormSection::new(
+            "Guesses",
+            "",
+            setting_inputs::inputs("safeguards", GUESS_LIMIT_SETTINGS, &policy.safeguards),
+        )
+        .reserved(),
+        FormSection::new(
             "First password of new employees",
             "",
-            described::inputs("first_password", FIRST_PASSWORD, &policy.first_password),
+            setting_inputs::inputs("first_password", FIRST_PASSWORD, &policy.first_password),
         )
         .reserved(),
     ]
@@ -108,7 +128,7 @@ fn note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
     if !own.is_empty() {
         note = format!("{note} These workflows override the list: {}.", own.join(", "));
     }
-    if !starter::has_passkeys(&context.factors) {
+    if !default_policy::has_passkeys(&context.factors) {
         note.push_str(" Passkeys need a host name for the sites; enter their address on the Factors page.");
     }
     note
@@ -116,35 +136,41 @@ fn note(policy: &ManagementPolicy, context: &MethodsContext) -> String {
 
 /// Reads [`sections`] into `next`. A policy without a list gets one only if the administrator has changed what the tab shows.
 pub(super) fn read(
-    fields: &mut Fields,
+    fields: &mut FormReader,
     present: &ManagementPolicy,
     config: &RealmConfig,
     next: &mut ManagementPolicy,
 ) {
     // A form of an earlier release has no such tab.
-    if fields.beginning(COUNT).is_empty() {
+    if fields.beginning(METHOD_COUNT_FIELD).is_empty() {
         return;
     }
     next.safeguards = Safeguards {
-        protected_groups: read_groups(fields, GROUPS, config),
-        ..described::read(fields, "safeguards", &[SAFEGUARDS, GUESSES].concat(), &present.safeguards)
+        protected_groups: read_groups(fields, PROTECTED_GROUPS_FIELD, config),
+        ..setting_inputs::read(
+            fields,
+            "safeguards",
+            &[SAFEGUARD_SETTINGS, GUESS_LIMIT_SETTINGS].concat(),
+            &present.safeguards,
+        )
     };
-    next.first_password = described::read(fields, "first_password", FIRST_PASSWORD, &present.first_password);
+    next.first_password =
+        setting_inputs::read(fields, "first_password", FIRST_PASSWORD, &present.first_password);
     let shown = present.closest_methods();
     let mut list = MethodList {
-        offered: checkboxes::read(fields, AT, &OFFERED_METHODS, &shown.offered),
-        needs: read_requirement(fields, NEEDS),
-        privileged: read_privileged(fields, AT),
+        offered: checkboxes::read(fields, FIELD_PREFIX, &OFFERED_METHODS, &shown.offered),
+        needs: read_requirement(fields, REQUIREMENT_PREFIX),
+        privileged: read_privileged(fields, FIELD_PREFIX),
         questions_until: None,
     };
     if !list.offers_questions() {
-        list = described::read(fields, AT, &[QUESTIONS_UNTIL], &list);
+        list = setting_inputs::read(fields, FIELD_PREFIX, &[QUESTIONS_UNTIL], &list);
     }
     if list == shown {
         return;
     }
     if list.questions_until.is_some() && shown.questions_until.is_none() {
-        next.enforcement.registration.get_or_insert_with(|| ReminderRule::on(REMINDERS));
+        next.enforcement.registration.get_or_insert_with(|| ReminderRule::on(DEFAULT_REMINDER_DAYS));
     }
     next.set_methods(list);
 }

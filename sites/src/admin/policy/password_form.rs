@@ -2,13 +2,13 @@
 //! entered for it.
 
 use super::beyond_the_first;
-use crate::admin::form::described;
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::{Control, Input};
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::{EditInput, InputControl};
+use crate::admin::form::setting_inputs;
 use crate::admin::form::word_list;
 use passquorum_domain::policy::password_rules::{
-    BreachedRule, CommonRule, ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule,
-    RepetitionRule, SequenceRule, SymmetryRule,
+    BreachedRule, CommonRule, ComplexityRule, LegacyDictionaryRule, LegacyPropertiesRule, LengthRule,
+    PasswordRule, RepetitionRule, SequenceRule, SymmetryRule,
 };
 use passquorum_sites_engine::configuration::settings::password as settings;
 use serde::{Deserialize, Serialize};
@@ -34,19 +34,19 @@ fn name(rule: &PasswordRule) -> &'static str {
 
 /// The rules that the form shows: the first of each kind.
 #[derive(Default)]
-struct Rules<'r> {
+struct PasswordRulesForm<'r> {
     length: Option<LengthRule>,
     complexity: Option<ComplexityRule>,
     repetition: Option<RepetitionRule>,
     sequence: Option<SequenceRule>,
     symmetry: Option<SymmetryRule>,
-    dictionary: Option<&'r DictionaryRule>,
-    properties: Option<&'r PropertiesRule>,
+    dictionary: Option<&'r LegacyDictionaryRule>,
+    properties: Option<&'r LegacyPropertiesRule>,
     breached: bool,
     common: bool,
 }
 
-impl<'r> Rules<'r> {
+impl<'r> PasswordRulesForm<'r> {
     fn of(rules: &'r [PasswordRule]) -> Self {
         let mut first = Self::default();
         for rule in rules.iter().rev() {
@@ -67,20 +67,21 @@ impl<'r> Rules<'r> {
 }
 
 /// The form's defaults.
-const NO_REPETITION: RepetitionRule =
+const DEFAULT_REPETITION: RepetitionRule =
     RepetitionRule { in_a_row: None, anywhere: None, case_sensitive: false };
-const NO_SYMMETRY: SymmetryRule =
+const DEFAULT_SYMMETRY: SymmetryRule =
     SymmetryRule { refuse_whole: false, ends: None, part: None, case_sensitive: false };
-static NO_PROPERTIES: PropertiesRule = PropertiesRule { properties: BTreeSet::new(), shortest: 3 };
+static DEFAULT_PROPERTIES: LegacyPropertiesRule =
+    LegacyPropertiesRule { properties: BTreeSet::new(), shortest: 3 };
 
 /// The form's values for the rule about sequences. The rule is active only with a limit.
 #[derive(Clone, Serialize, Deserialize)]
-struct Sequences {
+struct SequenceRuleForm {
     longest: Option<u32>,
     case_sensitive: bool,
 }
 
-impl Sequences {
+impl SequenceRuleForm {
     fn of(rule: Option<SequenceRule>) -> Self {
         Self {
             longest: rule.map(|rule| rule.longest),
@@ -89,18 +90,19 @@ impl Sequences {
     }
 }
 
-pub fn inputs(rules: &[PasswordRule]) -> Vec<Input> {
-    let rules = Rules::of(rules);
-    let switch = |name: &str, label: &str, hint: &str, is_on| vec![Input::check(name, label, hint, is_on)];
+pub fn inputs(rules: &[PasswordRule]) -> Vec<EditInput> {
+    let rules = PasswordRulesForm::of(rules);
+    let switch =
+        |name: &str, label: &str, hint: &str, is_on| vec![EditInput::check(name, label, hint, is_on)];
     let anywhere = rules.dictionary.is_none_or(|rule| rule.anywhere);
     let words = rules.dictionary.map(|rule| rule.words.iter()).into_iter().flatten();
     let words = words.map(String::as_str).collect::<Vec<_>>().join("\n");
-    let dictionary = DictionaryRule { words: BTreeSet::new(), anywhere };
+    let dictionary = LegacyDictionaryRule { words: BTreeSet::new(), anywhere };
     [
         switch("length", "Limit the length", "", rules.length.is_some()),
-        described::inputs("length", settings::LENGTH, &rules.length.unwrap_or(DEFAULT_LENGTH)),
+        setting_inputs::inputs("length", settings::LENGTH_RULE, &rules.length.unwrap_or(DEFAULT_LENGTH)),
         switch("complexity", "Require a mix of characters", "", rules.complexity.is_some()),
-        described::inputs("complexity", settings::COMPLEXITY, &rules.complexity.unwrap_or(DEFAULT_COMPLEXITY)),
+        setting_inputs::inputs("complexity", settings::COMPLEXITY_RULE, &rules.complexity.unwrap_or(DEFAULT_COMPLEXITY)),
         switch(
             "common",
             "Refuse common passwords",
@@ -113,12 +115,12 @@ pub fn inputs(rules: &[PasswordRule]) -> Vec<Input> {
             "Each node checks passwords against its own list (site.breached_passwords in node.toml, built with passquorum breaches build). A node without a list refuses every new password.",
             rules.breached,
         ),
-        described::inputs("repetition", settings::REPETITION, &rules.repetition.unwrap_or(NO_REPETITION)),
-        described::inputs("sequence", settings::SEQUENCE, &Sequences::of(rules.sequence)),
-        described::inputs("symmetry", settings::SYMMETRY, &rules.symmetry.unwrap_or(NO_SYMMETRY)),
-        vec![described::own("dictionary", &settings::WORDS, Control::Lines(words)).saying("One per line, or separated by commas.")],
-        described::inputs("dictionary", settings::DICTIONARY, &dictionary),
-        described::inputs("properties", settings::PROPERTIES, rules.properties.unwrap_or(&NO_PROPERTIES)),
+        setting_inputs::inputs("repetition", settings::REPETITION_RULE, &rules.repetition.unwrap_or(DEFAULT_REPETITION)),
+        setting_inputs::inputs("sequence", settings::SEQUENCE_RULE, &SequenceRuleForm::of(rules.sequence)),
+        setting_inputs::inputs("symmetry", settings::SYMMETRY_RULE, &rules.symmetry.unwrap_or(DEFAULT_SYMMETRY)),
+        vec![setting_inputs::own("dictionary", &settings::REFUSED_WORDS, InputControl::Lines(words)).saying("One per line, or separated by commas.")],
+        setting_inputs::inputs("dictionary", settings::DICTIONARY_RULE, &dictionary),
+        setting_inputs::inputs("properties", settings::USER_PROPERTY_RULE, rules.properties.unwrap_or(&DEFAULT_PROPERTIES)),
     ]
     .into_iter()
     .flatten()
@@ -126,46 +128,54 @@ pub fn inputs(rules: &[PasswordRule]) -> Vec<Input> {
 }
 
 /// Whether an input belongs to a rule that few realms need and that this policy does not have.
-pub(crate) fn is_rare(input: &Input, rules: &[PasswordRule]) -> bool {
+pub(crate) fn is_rare(input: &EditInput, rules: &[PasswordRule]) -> bool {
     let of = input.name.split('.').next().unwrap_or_default();
     !["length", "complexity", "common", "breached"].contains(&of) && rules.iter().all(|rule| name(rule) != of)
 }
 
 /// Reads [`inputs`] back. An import may add several rules of one kind. The form shows only the first, and the others
 /// stay.
-pub fn read(fields: &mut Fields, present: &[PasswordRule]) -> Vec<PasswordRule> {
-    let before = Rules::of(present);
+pub fn read(fields: &mut FormReader, present: &[PasswordRule]) -> Vec<PasswordRule> {
+    let before = PasswordRulesForm::of(present);
     let mut rules = Vec::new();
     if fields.is_checked("length") {
         let present = before.length.unwrap_or(DEFAULT_LENGTH);
-        rules.push(PasswordRule::Length(described::read(fields, "length", settings::LENGTH, &present)));
+        rules.push(PasswordRule::Length(setting_inputs::read(
+            fields,
+            "length",
+            settings::LENGTH_RULE,
+            &present,
+        )));
     }
     if fields.is_checked("complexity") {
         let present = before.complexity.unwrap_or(DEFAULT_COMPLEXITY);
-        let complexity = described::read(fields, "complexity", settings::COMPLEXITY, &present);
+        let complexity = setting_inputs::read(fields, "complexity", settings::COMPLEXITY_RULE, &present);
         rules.push(PasswordRule::Complexity(complexity));
     }
-    let repetition = described::read(fields, "repetition", settings::REPETITION, &NO_REPETITION);
+    let repetition =
+        setting_inputs::read(fields, "repetition", settings::REPETITION_RULE, &DEFAULT_REPETITION);
     if repetition.in_a_row.or(repetition.anywhere).is_some() {
         rules.push(PasswordRule::Repetition(repetition));
     }
-    let sequences = described::read(fields, "sequence", settings::SEQUENCE, &Sequences::of(None));
-    if let Sequences { longest: Some(longest), case_sensitive } = sequences {
+    let sequences =
+        setting_inputs::read(fields, "sequence", settings::SEQUENCE_RULE, &SequenceRuleForm::of(None));
+    if let SequenceRuleForm { longest: Some(longest), case_sensitive } = sequences {
         rules.push(PasswordRule::Sequence(SequenceRule { longest, case_sensitive }));
     }
-    let symmetry = described::read(fields, "symmetry", settings::SYMMETRY, &NO_SYMMETRY);
+    let symmetry = setting_inputs::read(fields, "symmetry", settings::SYMMETRY_RULE, &DEFAULT_SYMMETRY);
     if symmetry.refuse_whole || symmetry.ends.or(symmetry.part).is_some() {
         rules.push(PasswordRule::Symmetry(symmetry));
     }
     let stored = before.dictionary.iter().flat_map(|rule| &rule.words).map(String::as_str);
-    let dictionary = DictionaryRule {
+    let dictionary = LegacyDictionaryRule {
         words: word_list::words(fields.raw("dictionary.words"), stored).into_iter().collect(),
         anywhere: fields.is_checked("dictionary.anywhere"),
     };
     if !dictionary.words.is_empty() {
         rules.push(PasswordRule::Dictionary(dictionary));
     }
-    let properties = described::read(fields, "properties", settings::PROPERTIES, &NO_PROPERTIES);
+    let properties =
+        setting_inputs::read(fields, "properties", settings::USER_PROPERTY_RULE, &DEFAULT_PROPERTIES);
     if !properties.properties.is_empty() {
         rules.push(PasswordRule::Properties(properties));
     }

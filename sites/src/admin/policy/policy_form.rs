@@ -4,13 +4,13 @@
 use super::methods_form::{self, MethodsContext};
 use super::password_form::{self, DEFAULT_COMPLEXITY, DEFAULT_LENGTH};
 use super::{beyond_the_first, enforcement_form, helpdesk_form, helpdesk_workflows};
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::{Input, Section};
-use crate::admin::form::translations::Languages;
-use crate::admin::form::{described, scope_form};
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::{EditInput, FormSection};
+use crate::admin::form::translations::TranslationLanguages;
+use crate::admin::form::{scope_form, setting_inputs};
 use passquorum_domain::authentication::lockout::LockoutSettings;
-use passquorum_domain::config::{Problem, RealmConfig};
-use passquorum_domain::mail::Notices;
+use passquorum_domain::config::{ConfigProblem, RealmConfig};
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
 use passquorum_domain::policy::helpdesk::HelpdeskPolicy;
@@ -19,7 +19,7 @@ use passquorum_domain::policy::qa::QaPolicy;
 use passquorum_domain::policy::safeguards::Safeguards;
 use passquorum_domain::policy::workflow::{Identifier, Workflow, WorkflowKind};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId, QuestionId, WorkflowId};
-use passquorum_sites_engine::configuration::settings::general::LOCKOUT;
+use passquorum_sites_engine::configuration::settings::general::LOCKOUT_SETTINGS;
 use passquorum_sites_engine::configuration::settings::policy as settings;
 use uuid::Uuid;
 
@@ -31,7 +31,7 @@ pub fn blank(id: PolicyId, mut fresh: impl FnMut() -> Uuid) -> ManagementPolicy 
         scope: Vec::new(),
         qa: QaPolicy::proposed(|| QuestionId(fresh())),
         lockout: LockoutSettings::DEFAULT,
-        notices: Notices::default(),
+        notices: NoticeRecipients::default(),
         helpdesk: HelpdeskPolicy::default(),
         enforcement: EnforcementRules::default(),
         methods: None,
@@ -47,9 +47,9 @@ pub fn blank(id: PolicyId, mut fresh: impl FnMut() -> Uuid) -> ManagementPolicy 
 }
 
 /// The sections with a policy's name and its users.
-pub(crate) fn people(policy: &ManagementPolicy, config: &RealmConfig) -> Vec<Section> {
-    let name = described::inputs("", settings::POLICY, policy);
-    let mut sections = vec![Section::new("Policy", "", name).reserved()];
+pub(crate) fn people(policy: &ManagementPolicy, config: &RealmConfig) -> Vec<FormSection> {
+    let name = setting_inputs::inputs("", settings::POLICY_SETTINGS, policy);
+    let mut sections = vec![FormSection::new("Policy", "", name).reserved()];
     sections.extend(config.user_connections().map(|connection| {
         let title = format!("Users in {}", connection.alias);
         let note = "Enter one name per line. A user who is both allowed and denied is denied. Nested group members are included.";
@@ -57,7 +57,7 @@ pub(crate) fn people(policy: &ManagementPolicy, config: &RealmConfig) -> Vec<Sec
         let labels = ["Allowed groups", "Allowed OUs", "Denied groups", "Denied OUs"];
         let inputs = scope_form::inputs(&scope_field(connection.id), connection.id, scope, labels);
         let denies = scope.is_some_and(|scope| scope.denied_groups.len() + scope.denied_ous.len() > 0);
-        Section::new(title, note, inputs).with_rare(|input| !denies && input.name.contains(".denied_")).reserved()
+        FormSection::new(title, note, inputs).with_rare(|input| !denies && input.name.contains(".denied_")).reserved()
     }));
     sections
 }
@@ -66,28 +66,28 @@ pub(crate) fn people(policy: &ManagementPolicy, config: &RealmConfig) -> Vec<Sec
 pub fn sections(
     policy: &ManagementPolicy,
     config: &RealmConfig,
-    languages: &Languages,
+    languages: &TranslationLanguages,
     methods: &MethodsContext,
-) -> Vec<Section> {
-    let rules = Section::new(
+) -> Vec<FormSection> {
+    let rules = FormSection::new(
         "Password rules",
         "They apply in addition to the password rules of the domain, unless a policy on the Passwords page applies to the user.",
         password_form::inputs(&policy.password_rules),
     );
     let rules = rules.with_rare(|input| password_form::is_rare(input, &policy.password_rules));
-    let mail = Section::new(
+    let mail = FormSection::new(
         "Email",
         "Who gets an email when a task has ended. Without a mail server the service sends none.",
-        described::inputs("notices", settings::NOTICES, &policy.notices),
+        setting_inputs::inputs("notices", settings::NOTIFICATION_SETTINGS, &policy.notices),
     );
-    let questions = described::inputs("qa", settings::QUESTIONS, &policy.qa);
-    let lockout = Section::new(
+    let questions = setting_inputs::inputs("qa", settings::QUESTION_SETTINGS, &policy.qa);
+    let lockout = FormSection::new(
         "Lockout",
         "Wrong answers are counted across all nodes.",
-        described::inputs("lockout", LOCKOUT, &policy.lockout),
+        setting_inputs::inputs("lockout", LOCKOUT_SETTINGS, &policy.lockout),
     );
     let workflows = policy.workflows.iter().map(|workflow| {
-        Input::check(workflow_field(workflow), &workflow.name, &workflow.description, workflow.enabled)
+        EditInput::check(workflow_field(workflow), &workflow.name, &workflow.description, workflow.enabled)
     });
     let [operators, denied, tasks, callers] = helpdesk_form::sections(&policy.helpdesk, config);
     let mut helpdesk = vec![tasks, callers];
@@ -96,9 +96,9 @@ pub fn sections(
         ("Users", people(policy, config)),
         ("Methods", methods_form::sections(policy, config, methods)),
         ("Password rules", std::iter::once(rules).chain(systems_section(policy, config)).collect()),
-        ("Questions", vec![Section::new("Security questions", "", questions)]),
+        ("Questions", vec![FormSection::new("Security questions", "", questions)]),
         ("Lockout", vec![lockout]),
-        ("Workflows", vec![Section::new("Workflows", "What users can start.", workflows.collect())]),
+        ("Workflows", vec![FormSection::new("Workflows", "What users can start.", workflows.collect())]),
         ("Helpdesk", helpdesk),
         ("Operators", vec![operators, denied]),
         ("Emails", vec![mail.reserved(), enforcement_form::section(&policy.enforcement, config)]),
@@ -111,18 +111,18 @@ fn system_field(name: &Identifier) -> String {
     format!("{}.{name}", settings::CONNECTED_SYSTEMS.field)
 }
 
-fn systems_section(policy: &ManagementPolicy, config: &RealmConfig) -> Option<Section> {
+fn systems_section(policy: &ManagementPolicy, config: &RealmConfig) -> Option<FormSection> {
     let inputs = config.general.passwords.connected_systems.iter().map(|system| {
         let is_used = policy.connected_systems.contains(&system.name);
-        Input::check(system_field(&system.name), &system.label, system.name.as_str(), is_used)
+        EditInput::check(system_field(&system.name), &system.label, system.name.as_str(), is_used)
     });
     let setting = settings::CONNECTED_SYSTEMS;
-    Some(Section::new(setting.label, setting.hint, inputs.collect()).reserved())
+    Some(FormSection::new(setting.label, setting.hint, inputs.collect()).reserved())
         .filter(|section| !section.inputs.is_empty())
 }
 
 /// Keeps the stored order, so that an untouched section is no change.
-fn read_systems(fields: &Fields, present: &ManagementPolicy, config: &RealmConfig) -> Vec<Identifier> {
+fn read_systems(fields: &FormReader, present: &ManagementPolicy, config: &RealmConfig) -> Vec<Identifier> {
     let all = config.general.passwords.connected_systems.iter().map(|system| &system.name);
     let names =
         present.connected_systems.iter().chain(all.filter(|name| !present.connected_systems.contains(name)));
@@ -131,7 +131,7 @@ fn read_systems(fields: &Fields, present: &ManagementPolicy, config: &RealmConfi
 
 /// Reads [`people`] back.
 pub(crate) fn read_people(
-    fields: &mut Fields,
+    fields: &mut FormReader,
     present: &ManagementPolicy,
     config: &RealmConfig,
 ) -> ManagementPolicy {
@@ -140,7 +140,7 @@ pub(crate) fn read_people(
         .map(|connection| scope_form::read(fields, &scope_field(connection.id), connection.id));
     let first = scopes.flatten().collect::<Vec<_>>();
     let scope = first.into_iter().chain(beyond_the_first(&present.scope, |scope| scope.connection)).collect();
-    ManagementPolicy { scope, ..described::read(fields, "", settings::POLICY, present) }
+    ManagementPolicy { scope, ..setting_inputs::read(fields, "", settings::POLICY_SETTINGS, present) }
 }
 
 fn scope_field(connection: ConnectionId) -> String {
@@ -158,7 +158,7 @@ fn workflow_field(workflow: &Workflow) -> String {
 /// Reads the policy from the form. An invalid value leaves its setting unchanged and is recorded as a problem in
 /// `fields`. The questions and the workflows' activities are not in this form and stay unchanged.
 pub fn read(
-    fields: &mut Fields,
+    fields: &mut FormReader,
     present: &ManagementPolicy,
     config: &RealmConfig,
     fresh: impl FnMut() -> Uuid,
@@ -169,11 +169,11 @@ pub fn read(
     };
     let workflows = present.workflows.iter().map(offered).collect();
     let mut policy = ManagementPolicy {
-        qa: described::read(fields, "qa", settings::QUESTIONS, &present.qa),
+        qa: setting_inputs::read(fields, "qa", settings::QUESTION_SETTINGS, &present.qa),
         workflows,
         password_rules: password_form::read(fields, &present.password_rules),
-        lockout: described::read(fields, "lockout", LOCKOUT, &present.lockout),
-        notices: described::read(fields, "notices", settings::NOTICES, &present.notices),
+        lockout: setting_inputs::read(fields, "lockout", LOCKOUT_SETTINGS, &present.lockout),
+        notices: setting_inputs::read(fields, "notices", settings::NOTIFICATION_SETTINGS, &present.notices),
         helpdesk: helpdesk_form::read(fields, &present.helpdesk, config, fresh),
         enforcement: enforcement_form::read(fields, config),
         connected_systems: read_systems(fields, present, config),
@@ -184,10 +184,10 @@ pub fn read(
 }
 
 /// Maps the configuration's problems with this policy to the form's inputs.
-pub fn located(problems: Vec<Problem>, policy: &ManagementPolicy) -> Vec<Problem> {
+pub fn located(problems: Vec<ConfigProblem>, policy: &ManagementPolicy) -> Vec<ConfigProblem> {
     problems
         .into_iter()
-        .map(|problem| Problem { field: input_of(&problem.field, policy), ..problem })
+        .map(|problem| ConfigProblem { field: input_of(&problem.field, policy), ..problem })
         .collect()
 }
 

@@ -1,13 +1,13 @@
 //! The ordered list of management policies. Administrators can move or copy a policy, and count its users.
 
-use super::{PART, parse};
+use super::{PAGE_PATH, parse};
 use crate::admin::context::AdminContext;
 use crate::admin::form::confirm;
-use crate::admin::form::edit::{Edit, Notice, Verdict, saved};
-use crate::admin::form::fields::Fields;
-use crate::extract::Checked;
+use crate::admin::form::edit::{EditOutcome, PageNotice, SubmittedEdit, saved};
+use crate::admin::form::fields::FormReader;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render_as};
+use crate::view::{PageLayout, render_as};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -19,30 +19,30 @@ use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{PolicyId, Revision, WorkflowId};
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::text;
 use passquorum_sites_engine::profiles::user_count::{self, UserCount};
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites_engine::visitor::FormData;
 use std::time::Duration;
 
 /// The time limit for a count. Browsers and load balancers do not wait much longer.
-const COUNTING: Duration = Duration::from_secs(20);
+const COUNT_TIMEOUT: Duration = Duration::from_secs(20);
 
 #[derive(Template)]
 #[template(path = "admin/policies.html")]
-struct ListPage {
-    page: Page,
+struct PolicyListPage {
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
+    notice: PageNotice,
     revision: Revision,
     /// Whether there is a domain whose users a policy could serve.
     has_domain: bool,
-    rows: Vec<Row>,
-    counted: Option<Counted>,
+    rows: Vec<PolicyRow>,
+    counted: Option<UserCountView>,
 }
 
 /// The count of one policy's users.
-struct Counted {
+struct UserCountView {
     name: String,
     at: String,
     /// How long it took, in seconds.
@@ -55,7 +55,7 @@ struct Counted {
     gone: Vec<String>,
 }
 
-struct Row {
+struct PolicyRow {
     id: PolicyId,
     name: String,
     methods: String,
@@ -65,7 +65,7 @@ struct Row {
     is_idle: bool,
 }
 
-impl Row {
+impl PolicyRow {
     fn of(policy: &ManagementPolicy, config: &RealmConfig, idle: &[PolicyId]) -> Self {
         let enabled: Vec<_> =
             policy.workflows.iter().filter(|workflow| workflow.enabled).map(|w| w.name.as_str()).collect();
@@ -89,19 +89,19 @@ fn page(
     context: &AdminContext,
     config: &RealmConfig,
     status: StatusCode,
-    notice: Notice,
-    counted: Option<Counted>,
+    notice: PageNotice,
+    counted: Option<UserCountView>,
 ) -> Result<Response, PageError> {
     let shown = context.page("Policies")?;
-    let seen = config.policies.iter().filter(|policy| shown.opens(format!("{PART}/{}", policy.id)));
+    let seen = config.policies.iter().filter(|policy| shown.opens(format!("{PAGE_PATH}/{}", policy.id)));
     let idle = config.idle_policies(context.app.ports.consensus.local().statistics());
     let idle: Vec<_> = idle.into_iter().map(|policy| policy.id).collect();
-    let page = ListPage {
-        part: PART,
+    let page = PolicyListPage {
+        part: PAGE_PATH,
         notice,
         revision: config.revision,
         has_domain: config.user_connections().next().is_some(),
-        rows: seen.map(|policy| Row::of(policy, config, &idle)).collect(),
+        rows: seen.map(|policy| PolicyRow::of(policy, config, &idle)).collect(),
         page: shown,
         counted,
     };
@@ -110,24 +110,24 @@ fn page(
 
 pub(crate) async fn list(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    page(&context, &config, StatusCode::OK, Notice::after(context.saved), None)
+    page(&context, &config, StatusCode::OK, PageNotice::after(context.saved), None)
 }
 
-/// Counts the users of one policy, as far as it gets within [`COUNTING`].
+/// Counts the users of one policy, as far as it gets within [`COUNT_TIMEOUT`].
 pub(crate) async fn count(
     context: AdminContext,
     Path(id): Path<String>,
-    _: Checked,
+    _: CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
-    let policy = config.policy(parse(&id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    let policy = config.policy(parse(&id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
     let _place = context.app.sources.count_users()?;
     let ports = &context.app.ports;
     let begun = ports.now();
-    let count = match user_count::within(COUNTING, ports, &config, policy.id).await {
+    let count = match user_count::within(COUNT_TIMEOUT, ports, &config, policy.id).await {
         Ok(count) => count,
         Err(why) => {
-            let notice = Notice::Bad(format!(
+            let notice = PageNotice::Error(format!(
                 "The users were not counted. {} {}",
                 why.what(),
                 why.remedy(Site::Admin)
@@ -136,8 +136,10 @@ pub(crate) async fn count(
         }
     };
     let Some(count) = count else {
-        let notice =
-            Notice::Bad(format!("The users could not be counted within {} seconds.", COUNTING.as_secs()));
+        let notice = PageNotice::Error(format!(
+            "The users could not be counted within {} seconds.",
+            COUNT_TIMEOUT.as_secs()
+        ));
         return page(&context, &config, StatusCode::SERVICE_UNAVAILABLE, notice, None);
     };
     let ended = ports.now();
@@ -149,15 +151,15 @@ pub(crate) async fn count(
     let name = policy.name.clone();
     let at = text::utc(ended);
     let took = format!("{took:.1}");
-    let counted = Counted { name, at, took, count, users, registered, profile_only, gone };
-    page(&context, &config, StatusCode::OK, Notice::None, Some(counted))
+    let counted = UserCountView { name, at, took, count, users, registered, profile_only, gone };
+    page(&context, &config, StatusCode::OK, PageNotice::None, Some(counted))
 }
 
 /// Puts a policy one place earlier.
 pub(crate) async fn earlier(
     context: AdminContext,
     Path(id): Path<String>,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     change(&context, &id, "earlier", form, |config, place| {
         config.policies.swap(place, place.checked_sub(1)?);
@@ -170,7 +172,7 @@ pub(crate) async fn earlier(
 pub(crate) async fn later(
     context: AdminContext,
     Path(id): Path<String>,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     change(&context, &id, "later", form, |config, place| {
         let next = place.checked_add(1).filter(|next| *next < config.policies.len())?;
@@ -185,7 +187,7 @@ pub(crate) async fn later(
 pub(crate) async fn clone(
     context: AdminContext,
     Path(id): Path<String>,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let entropy = context.app.ports.entropy.clone();
     change(&context, &id, "clone", form, move |config, place| {
@@ -207,35 +209,35 @@ async fn change(
     context: &AdminContext,
     id: &str,
     verb: &str,
-    form: Form,
+    form: FormData,
     edit: impl FnOnce(&mut RealmConfig, usize) -> Option<&'static str>,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let id = parse(id)?;
     let found = config.policies.iter().enumerate().find(|(_, policy)| policy.id == id);
-    let (place, policy) = found.ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    let (place, policy) = found.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
     let mut changed = RealmConfig::clone(&config);
     let Some(done) = edit(&mut changed, place) else {
-        return page(context, &config, StatusCode::OK, Notice::None, None);
+        return page(context, &config, StatusCode::OK, PageNotice::None, None);
     };
-    let mut fields = Fields::new(form);
-    let edit = Edit::new(&mut fields, ConfigChange::Replace(Box::new(changed)))?;
+    let mut fields = FormReader::new(form);
+    let edit = SubmittedEdit::new(&mut fields, ConfigChange::Replace(Box::new(changed)))?;
     let note = format!("{done}: policy {}", policy.name);
     match context.propose(&edit, &note).await? {
-        Verdict::Saved(revision) => Ok(saved(PART, revision)),
-        Verdict::Back => page(context, &config, StatusCode::OK, Notice::None, None),
-        Verdict::Unconfirmed(outlook) => {
-            let action = format!("{PART}/{id}/{verb}");
-            confirm::page(context, PART, &action, &note, edit.base, outlook, fields.sent())
+        EditOutcome::Saved(revision) => Ok(saved(PAGE_PATH, revision)),
+        EditOutcome::Back => page(context, &config, StatusCode::OK, PageNotice::None, None),
+        EditOutcome::Unconfirmed(outlook) => {
+            let action = format!("{PAGE_PATH}/{id}/{verb}");
+            confirm::page(context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
         }
-        Verdict::Invalid(problems) => {
+        EditOutcome::Invalid(problems) => {
             let why = problems.first().map(ToString::to_string).unwrap_or_default();
-            page(context, &config, StatusCode::UNPROCESSABLE_ENTITY, Notice::Bad(why), None)
+            page(context, &config, StatusCode::UNPROCESSABLE_ENTITY, PageNotice::Error(why), None)
         }
-        Verdict::Stale(present) => {
+        EditOutcome::Stale(present) => {
             let why =
                 "The configuration changed in the meantime, so nothing was done. This page shows the current state.".to_owned();
-            page(context, &present, StatusCode::CONFLICT, Notice::Bad(why), None)
+            page(context, &present, StatusCode::CONFLICT, PageNotice::Error(why), None)
         }
     }
 }

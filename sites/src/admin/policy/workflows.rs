@@ -1,13 +1,13 @@
 //! Lists the workflows of a policy, each with a link to its designer. Administrators can remove custom workflows.
 
-use super::{PART, parse};
+use super::{PAGE_PATH, parse};
 use crate::admin::context::AdminContext;
 use crate::admin::form::confirm;
-use crate::admin::form::edit::{Edit, Notice, Verdict, saved};
-use crate::admin::form::fields::Fields;
-use crate::extract::Checked;
+use crate::admin::form::edit::{EditOutcome, PageNotice, SubmittedEdit, saved};
+use crate::admin::form::fields::FormReader;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
-use crate::view::{Page, render_as};
+use crate::view::{PageLayout, render_as};
 use askama::Template;
 use axum::extract::Path;
 use axum::response::Response;
@@ -18,23 +18,23 @@ use passquorum_domain::policy::workflow::{Workflow, WorkflowKind};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{Revision, WorkflowId};
 use passquorum_sites_engine::activity;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 
 #[derive(Template)]
 #[template(path = "admin/workflows.html")]
-struct ListPage {
-    page: Page,
+struct WorkflowListPage {
+    page: PageLayout,
     part: &'static str,
-    notice: Notice,
+    notice: PageNotice,
     revision: Revision,
     policy: String,
     path: String,
     /// Whether the reader may edit them.
     may_edit: bool,
-    rows: Vec<Row>,
+    rows: Vec<WorkflowRow>,
 }
 
-struct Row {
+struct WorkflowRow {
     id: WorkflowId,
     name: String,
     description: String,
@@ -58,7 +58,7 @@ pub(crate) fn kind_label(kind: WorkflowKind) -> &'static str {
     }
 }
 
-impl Row {
+impl WorkflowRow {
     fn of(policy: &ManagementPolicy, workflow: &Workflow) -> Self {
         Self {
             overrides_methods: policy.overriding_workflows().any(|one| one.id == workflow.id),
@@ -73,8 +73,8 @@ impl Row {
     }
 }
 
-fn find<'c>(config: &'c RealmConfig, id: &str) -> Result<&'c ManagementPolicy, Failure> {
-    config.policy(parse(id)?).ok_or_else(|| Failure::new(ErrorCode::NotFound))
+fn find<'c>(config: &'c RealmConfig, id: &str) -> Result<&'c ManagementPolicy, AppError> {
+    config.policy(parse(id)?).ok_or_else(|| AppError::new(ErrorCode::NotFound))
 }
 
 fn page(
@@ -82,59 +82,61 @@ fn page(
     policy: &ManagementPolicy,
     status: StatusCode,
     revision: Revision,
-    notice: Notice,
+    notice: PageNotice,
 ) -> Result<Response, PageError> {
-    let path = format!("{PART}/{}", policy.id);
+    let path = format!("{PAGE_PATH}/{}", policy.id);
     let page = context.page(format!("Workflows of {}", policy.name))?;
-    let template = ListPage {
+    let template = WorkflowListPage {
         may_edit: page.opens(format!("{path}/workflows/new")),
         page,
-        part: PART,
+        part: PAGE_PATH,
         notice,
         revision,
         policy: policy.name.clone(),
         path,
-        rows: policy.workflows.iter().map(|workflow| Row::of(policy, workflow)).collect(),
+        rows: policy.workflows.iter().map(|workflow| WorkflowRow::of(policy, workflow)).collect(),
     };
     render_as(status, &template)
 }
 
 pub(crate) async fn list(context: AdminContext, Path(id): Path<String>) -> Result<Response, PageError> {
     let config = context.config().await?;
-    page(&context, find(&config, &id)?, StatusCode::OK, config.revision, Notice::after(context.saved))
+    page(&context, find(&config, &id)?, StatusCode::OK, config.revision, PageNotice::after(context.saved))
 }
 
 /// Removes a custom workflow.
 pub(crate) async fn remove(
     context: AdminContext,
     Path((id, workflow)): Path<(String, String)>,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.config().await?;
     let mut policy = find(&config, &id)?.clone();
     let is_it = |one: &Workflow| one.id.to_string() == workflow && one.kind == WorkflowKind::Custom;
     let removed = policy.workflows.iter().find(|one| is_it(one)).map(|one| one.name.clone());
-    let removed = removed.ok_or_else(|| Failure::new(ErrorCode::NotFound))?;
+    let removed = removed.ok_or_else(|| AppError::new(ErrorCode::NotFound))?;
     policy.workflows.retain(|one| !is_it(one));
-    let list = format!("{PART}/{}/workflows", policy.id);
+    let list = format!("{PAGE_PATH}/{}/workflows", policy.id);
     let note = format!("Removed workflow {removed} of {}", policy.name);
     let action = format!("{list}/{workflow}/remove");
-    let mut fields = Fields::new(form);
-    let edit = Edit::new(&mut fields, ConfigChange::PutPolicy(Box::new(policy)))?;
+    let mut fields = FormReader::new(form);
+    let edit = SubmittedEdit::new(&mut fields, ConfigChange::PutPolicy(Box::new(policy)))?;
     match context.propose(&edit, &note).await? {
-        Verdict::Saved(revision) => Ok(saved(&list, revision)),
-        Verdict::Back => page(&context, find(&config, &id)?, StatusCode::OK, config.revision, Notice::None),
-        Verdict::Unconfirmed(outlook) => {
-            confirm::page(&context, PART, &action, &note, edit.base, outlook, fields.sent())
+        EditOutcome::Saved(revision) => Ok(saved(&list, revision)),
+        EditOutcome::Back => {
+            page(&context, find(&config, &id)?, StatusCode::OK, config.revision, PageNotice::None)
         }
-        Verdict::Invalid(problems) => {
+        EditOutcome::Unconfirmed(outlook) => {
+            confirm::page(&context, PAGE_PATH, &action, &note, edit.base, outlook, fields.sent())
+        }
+        EditOutcome::Invalid(problems) => {
             let why = problems.first().map(ToString::to_string).unwrap_or_default();
             let status = StatusCode::UNPROCESSABLE_ENTITY;
-            page(&context, find(&config, &id)?, status, config.revision, Notice::Bad(why))
+            page(&context, find(&config, &id)?, status, config.revision, PageNotice::Error(why))
         }
-        Verdict::Stale(now) => {
+        EditOutcome::Stale(now) => {
             let why = "The configuration changed in the meantime, so nothing was removed.".to_owned();
-            page(&context, find(&now, &id)?, StatusCode::CONFLICT, now.revision, Notice::Bad(why))
+            page(&context, find(&now, &id)?, StatusCode::CONFLICT, now.revision, PageNotice::Error(why))
         }
     }
 }

@@ -1,30 +1,38 @@
 //! The form for mailed reports and for the allowance of users.
 
 use crate::admin::context::AdminContext;
-use crate::admin::form::described;
-use crate::admin::form::edit::{Edit, Editor, Notice};
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::Section;
-use crate::extract::Checked;
+use crate::admin::form::edit::{EditForm, PageNotice, SubmittedEdit};
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::FormSection;
+use crate::admin::form::setting_inputs;
+use crate::extract::CsrfCheckedForm;
 use crate::page_error::PageError;
 use axum::response::Response;
 use passquorum_domain::config::{ConfigChange, GeneralSettings, RealmConfig};
-use passquorum_sites_engine::configuration::settings::reports::{ALLOWANCE, MAILED};
+use passquorum_sites_engine::configuration::settings::reports::{ALLOWANCE_SETTINGS, EMAILED_REPORTS};
 
-pub(in crate::admin) const PATH: &str = "/admin/reports/settings";
-const AT: &str = "general.reports";
+pub(in crate::admin) const PAGE_PATH: &str = "/admin/reports/settings";
+const FIELD_PREFIX: &str = "general.reports";
 
-pub(in crate::admin) fn editor(config: &RealmConfig) -> Editor {
+pub(in crate::admin) fn editor(config: &RealmConfig) -> EditForm {
     let reports = &config.general.reports;
     let when =
         "The daily task Reports by email sends them, every day unless you give it other days under General.";
-    Editor {
+    EditForm {
         title: "Reports by email, and user allowance".to_owned(),
-        part: super::PART,
-        action: PATH.to_owned(),
+        part: super::PAGE_PATH,
+        action: PAGE_PATH.to_owned(),
         sections: vec![
-            Section::new("Reports by email", when, described::inputs(AT, MAILED, reports)),
-            Section::new("Managed users", "", described::inputs(AT, ALLOWANCE, reports)),
+            FormSection::new(
+                "Reports by email",
+                when,
+                setting_inputs::inputs(FIELD_PREFIX, EMAILED_REPORTS, reports),
+            ),
+            FormSection::new(
+                "Managed users",
+                "",
+                setting_inputs::inputs(FIELD_PREFIX, ALLOWANCE_SETTINGS, reports),
+            ),
         ],
         related: vec![(
             "/admin/general#f-general-schedules-reports".to_owned(),
@@ -36,17 +44,22 @@ pub(in crate::admin) fn editor(config: &RealmConfig) -> Editor {
 
 pub(in crate::admin) async fn show(context: AdminContext) -> Result<Response, PageError> {
     let config = context.config().await?;
-    editor(&config).show(&context, config.revision, Notice::after(context.saved))
+    editor(&config).show(&context, config.revision, PageNotice::after(context.saved))
 }
 
 pub(in crate::admin) async fn save(
     context: AdminContext,
-    Checked(form): Checked,
+    CsrfCheckedForm(form): CsrfCheckedForm,
 ) -> Result<Response, PageError> {
     let config = context.seen(&form).await?;
-    let mut fields = Fields::new(form);
-    let reports = described::read(&mut fields, AT, &[MAILED, ALLOWANCE].concat(), &config.general.reports);
-    let edit = Edit::new(
+    let mut fields = FormReader::new(form);
+    let reports = setting_inputs::read(
+        &mut fields,
+        FIELD_PREFIX,
+        &[EMAILED_REPORTS, ALLOWANCE_SETTINGS].concat(),
+        &config.general.reports,
+    );
+    let edit = SubmittedEdit::new(
         &mut fields,
         ConfigChange::SetGeneral(GeneralSettings { reports, ..config.general.clone() }),
     )?

@@ -1,10 +1,13 @@
 //! Reads the form of a step into a change of the configuration. Each step asks the directory first, so that nothing is saved that
 //! cannot work.
 
-use super::Step;
-use super::forms::{self, ACCOUNT, ADMINISTRATORS, GROUPS, HELPDESK, ORGANISATION, OUS, YOU};
+use super::SetupStep;
+use super::forms::{
+    self, ACCOUNT_FIELD, ADMIN_USER_FIELD, ADMINISTRATORS_FIELD, GROUPS_FIELD, HELPDESK_FIELD,
+    ORGANISATION_FIELD, OUS_FIELD,
+};
 use crate::admin::directory::connection_form;
-use crate::admin::form::fields::Fields;
+use crate::admin::form::fields::FormReader;
 use crate::admin::form::preset;
 use passquorum_domain::config::attempts::AttemptSettings;
 use passquorum_domain::config::factors::StaffRole;
@@ -15,38 +18,42 @@ use passquorum_domain::directory::{DirectoryKind, DistinguishedName, LoginName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::ports::{Directory, Found, fresh_uuid};
+use passquorum_domain::ports::{Directory, UserLookup, fresh_uuid};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
-use passquorum_sites_engine::configuration::delegation::{Delegation, ServerDelegation};
-use passquorum_sites_engine::configuration::starter;
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::configuration::default_policy;
+use passquorum_sites_engine::configuration::delegation::{DomainDelegation, ServerDelegation};
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::Locales;
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::users::{self, UserMatch};
 
 /// Records what is wrong in `fields`.
 pub(super) async fn of(
-    step: Step,
+    step: SetupStep,
     ports: &Ports,
     config: &RealmConfig,
-    fields: &mut Fields,
-) -> Result<Option<ConfigChange>, Failure> {
+    fields: &mut FormReader,
+) -> Result<Option<ConfigChange>, AppError> {
     Ok(match (step, config.user_connections().next()) {
-        (Step::Organisation, _) => {
-            let organisation = fields.text(ORGANISATION);
+        (SetupStep::Organisation, _) => {
+            let organisation = fields.text(ORGANISATION_FIELD);
             Some(ConfigChange::SetGeneral(GeneralSettings { organisation, ..config.general.clone() }))
         }
-        (Step::Domain, _) => Some(domain(ports, config, fields).await?),
-        (Step::Users, Some(connection)) => Some(users(ports, config, connection.id, fields).await?),
-        (Step::Administrators, Some(connection)) => {
+        (SetupStep::Domain, _) => Some(domain(ports, config, fields).await?),
+        (SetupStep::Users, Some(connection)) => Some(users(ports, config, connection.id, fields).await?),
+        (SetupStep::Administrators, Some(connection)) => {
             administrators(ports, config, connection.id, fields).await?
         }
         _ => None,
     })
 }
 
-async fn domain(ports: &Ports, config: &RealmConfig, fields: &mut Fields) -> Result<ConfigChange, Failure> {
+async fn domain(
+    ports: &Ports,
+    config: &RealmConfig,
+    fields: &mut FormReader,
+) -> Result<ConfigChange, AppError> {
     let present = config.user_connections().next();
     let id = present.map_or_else(|| ConnectionId(fresh_uuid(&*ports.entropy)), |connection| connection.id);
     if present.is_some() && fields.raw("bind_password").is_empty() {
@@ -73,9 +80,9 @@ async fn domain(ports: &Ports, config: &RealmConfig, fields: &mut Fields) -> Res
 /// The names in a field. Refuses those that the directory does not have.
 async fn existing(
     directory: &dyn Directory,
-    fields: &mut Fields,
+    fields: &mut FormReader,
     field: &str,
-) -> Result<Vec<DistinguishedName>, Failure> {
+) -> Result<Vec<DistinguishedName>, AppError> {
     let names = fields.distinguished_names(field);
     if names.len() > 100 {
         fields.refuse(field, "enter at most 100");
@@ -89,13 +96,13 @@ async fn users(
     ports: &Ports,
     config: &RealmConfig,
     connection: ConnectionId,
-    fields: &mut Fields,
-) -> Result<ConfigChange, Failure> {
+    fields: &mut FormReader,
+) -> Result<ConfigChange, AppError> {
     let directory = ports.directories.open(connection).await?;
-    let allowed_ous = existing(&*directory, fields, OUS).await?;
-    let allowed_groups = existing(&*directory, fields, GROUPS).await?;
+    let allowed_ous = existing(&*directory, fields, OUS_FIELD).await?;
+    let allowed_groups = existing(&*directory, fields, GROUPS_FIELD).await?;
     if allowed_ous.is_empty() && allowed_groups.is_empty() && fields.is_readable() {
-        fields.refuse(OUS, "enter an OU or a group");
+        fields.refuse(OUS_FIELD, "enter an OU or a group");
     }
     let scope = UserScope {
         connection,
@@ -105,52 +112,50 @@ async fn users(
         denied_ous: Vec::new(),
     };
     let preset = preset::read(fields);
-    let factors = starter::factors(ports, config);
+    let factors = default_policy::factors(ports, config);
     let policy = match config.policies.first() {
         Some(present) if preset.is_none_or(|preset| preset == forms::closest_preset(present)) => {
             ManagementPolicy { scope: vec![scope], ..present.clone() }
         }
         present => {
-            let mut policy = starter::policy("Everyone", scope, &*ports.entropy);
+            let mut policy = default_policy::policy("Everyone", scope, &*ports.entropy);
             if let Some(present) = present {
                 (policy.id, policy.name) = (present.id, present.name.clone());
             }
             if let Some(preset) = preset.filter(|_| ports.is_at(FeatureLevel::EIGHTH)) {
-                preset.apply(&mut policy, starter::has_passkeys(&factors));
+                preset.apply(&mut policy, default_policy::has_passkeys(&factors));
             }
             policy
         }
     };
-    Ok(starter::change(config, policy, factors, false))
+    Ok(default_policy::change(config, policy, factors, false))
 }
 
 async fn administrators(
     ports: &Ports,
     config: &RealmConfig,
     connection: ConnectionId,
-    fields: &mut Fields,
-) -> Result<Option<ConfigChange>, Failure> {
+    fields: &mut FormReader,
+) -> Result<Option<ConfigChange>, AppError> {
     let directory = ports.directories.open(connection).await?;
-    let groups = existing(&*directory, fields, ADMINISTRATORS).await?;
-    let helpers = existing(&*directory, fields, HELPDESK).await?;
+    let groups = existing(&*directory, fields, ADMINISTRATORS_FIELD).await?;
+    let helpers = existing(&*directory, fields, HELPDESK_FIELD).await?;
     if groups.is_empty() && fields.is_readable() {
-        fields.refuse(ADMINISTRATORS, "enter a group");
+        fields.refuse(ADMINISTRATORS_FIELD, "enter a group");
     }
     if !fields.is_readable() {
         return Ok(None);
     }
-    let you = match LoginName::parse(fields.raw(YOU)) {
+    let you = match LoginName::parse(fields.raw(ADMIN_USER_FIELD)) {
         Ok(name) => directory.find(&name).await?,
-        Err(_) => Found::Nobody,
+        Err(_) => UserLookup::NotFound,
     };
     match you {
-        Found::One(you) if !directory.belonging(&you, &groups, &[]).await?.to.is_empty() => {}
-        Found::One(_) => {
-            fields.refuse(YOU, "this user is not in the administrators' group, and could not sign in")
-        }
-        Found::Nobody | Found::Several => {
-            fields.refuse(YOU, "no single user below the search base of the domain has this name")
-        }
+        UserLookup::One(you) if !directory.belonging(&you, &groups, &[]).await?.to.is_empty() => {}
+        UserLookup::One(_) => fields
+            .refuse(ADMIN_USER_FIELD, "this user is not in the administrators' group, and could not sign in"),
+        UserLookup::NotFound | UserLookup::Ambiguous => fields
+            .refuse(ADMIN_USER_FIELD, "no single user below the search base of the domain has this name"),
     }
     let role = |group: &DistinguishedName| RoleScope { connection, group: group.clone() };
     let mut next = config.clone();
@@ -167,7 +172,7 @@ async fn administrators(
     }
     if ports.is_at(FeatureLevel::EIGHTH) {
         let factors = &mut next.general.factors;
-        let passkey = starter::has_passkeys(factors).then_some(Factor::Passkey);
+        let passkey = default_policy::has_passkeys(factors).then_some(Factor::Passkey);
         factors.staff.second_factors =
             passkey.into_iter().chain([Factor::App, Factor::RecoveryCode]).collect();
         factors.staff.second_factor_roles = StaffRole::ALL.into();
@@ -182,9 +187,9 @@ async fn administrators(
 pub(super) async fn first_administrator(
     ports: &Ports,
     config: &RealmConfig,
-    fields: &Fields,
-) -> Result<Option<KeyedHash>, Failure> {
-    let Ok(name) = LoginName::parse(fields.raw(YOU)) else { return Ok(None) };
+    fields: &FormReader,
+) -> Result<Option<KeyedHash>, AppError> {
+    let Ok(name) = LoginName::parse(fields.raw(ADMIN_USER_FIELD)) else { return Ok(None) };
     let UserMatch::One(matches) = users::find(ports, config, &name).await? else { return Ok(None) };
     Ok(Some(users::subject(ports, matches.user())?))
 }
@@ -207,16 +212,16 @@ pub(super) fn places(config: &RealmConfig, connection: &DomainConnection) -> Vec
 }
 
 /// The file name and the text of the script that the form asks for.
-pub(super) fn script(config: &RealmConfig, fields: &mut Fields) -> Option<(&'static str, String)> {
+pub(super) fn script(config: &RealmConfig, fields: &mut FormReader) -> Option<(&'static str, String)> {
     let connection = config.user_connections().next()?;
-    let account = fields.text(ACCOUNT);
+    let account = fields.text(ACCOUNT_FIELD);
     let ous = places(config, connection);
     let attribute = &connection.profile_attribute;
     let on_server = || ServerDelegation::new(&account, &ous, attribute);
     let in_domain = || {
         let ous = ous.clone();
         let attribute = attribute.clone();
-        account.parse().map(|account| Delegation {
+        account.parse().map(|account| DomainDelegation {
             account,
             ous,
             attribute,
@@ -235,5 +240,5 @@ pub(super) fn script(config: &RealmConfig, fields: &mut Fields) -> Option<(&'sta
         DirectoryKind::Ds389 => on_server().map(|rights| shell(rights.ds389())),
         DirectoryKind::AdLds => on_server().and_then(|rights| rights.ad_lds()).map(batch),
     };
-    written.map_err(|why| fields.refuse(ACCOUNT, &why)).ok()
+    written.map_err(|why| fields.refuse(ACCOUNT_FIELD, &why)).ok()
 }

@@ -1,23 +1,23 @@
 //! The first half of the step *Domain*: from one name to a filled-in form. Without a CA file the form proposes the certificates that the
 //! controllers present, and no password is sent until the administrator has confirmed their fingerprints.
 
-use crate::admin::directory::connection_form::{self, AUTHORITIES, CA_FILE};
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::{Input, Section};
-use passquorum_domain::directory::{Address, START_TLS};
+use crate::admin::directory::connection_form::{self, CA_CERTS_FIELD, CA_FILE_FIELD};
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::{EditInput, FormSection};
+use passquorum_domain::directory::{ControllerAddress, START_TLS_SCHEME};
 use passquorum_domain::ports::discovery::{DiscoveredDomain, certificate_fingerprint};
 use passquorum_sites_engine::ports::Ports;
-use passquorum_text::Certificates;
+use passquorum_text::CertificateFile;
 
-const NAME: &str = "domain";
+const DOMAIN_FIELD: &str = "domain";
 /// A hidden field. It says that the trusted CAs of the form came from the network: `ca`, or `own` for a controller's own certificate.
-pub(super) const PRESENTED: &str = "presented";
-const CONFIRMED: &str = "fingerprints_match";
+pub(super) const CA_SOURCE_FIELD: &str = "presented";
+const FINGERPRINTS_MATCH_FIELD: &str = "fingerprints_match";
 
-pub(super) fn sections() -> Vec<Section> {
+pub(super) fn sections() -> Vec<FormSection> {
     let inputs = vec![
-        Input::line(
-            NAME,
+        EditInput::line(
+            DOMAIN_FIELD,
             "Domain or domain controller",
             "Such as corp.example or dc1.corp.example. For another port write ldaps://host:port, and for StartTLS ldap://host:port.",
             "",
@@ -26,7 +26,7 @@ pub(super) fn sections() -> Vec<Section> {
             "Recommended. On a member of a Windows domain, certutil -ca.cert ca.cer saves it. Without it, the next page asks you to compare a fingerprint.",
         ),
     ];
-    vec![Section::new(
+    vec![FormSection::new(
         "Find your domain",
         "The service looks up the kind of directory, its servers and the search base. It sends no password yet.",
         inputs,
@@ -34,12 +34,13 @@ pub(super) fn sections() -> Vec<Section> {
 }
 
 /// Fills in the form of the domain, or records why it cannot.
-pub(super) async fn fill(ports: &Ports, fields: &mut Fields) {
-    let typed = fields.text(NAME).to_lowercase();
+pub(super) async fn fill(ports: &Ports, fields: &mut FormReader) {
+    let typed = fields.text(DOMAIN_FIELD).to_lowercase();
     let host = typed.rsplit("://").next().unwrap_or_default().trim_end_matches(['/', '.']);
-    let scheme = if typed.starts_with(START_TLS) { START_TLS } else { "ldaps://" };
-    let Ok(name) = Address::parse(&format!("{scheme}{host}")) else {
-        return fields.refuse(NAME, "enter a DNS name such as corp.example, or the IPv4 address of a server");
+    let scheme = if typed.starts_with(START_TLS_SCHEME) { START_TLS_SCHEME } else { "ldaps://" };
+    let Ok(name) = ControllerAddress::parse(&format!("{scheme}{host}")) else {
+        return fields
+            .refuse(DOMAIN_FIELD, "enter a DNS name such as corp.example, or the IPv4 address of a server");
     };
     let found = match ports.directories.discover(&name).await {
         Ok(found) => found,
@@ -50,25 +51,25 @@ pub(super) async fn fill(ports: &Ports, fields: &mut Fields) {
                 error.reason,
                 name.port()
             );
-            return fields.refuse(NAME, &why);
+            return fields.refuse(DOMAIN_FIELD, &why);
         }
     };
     connection_form::take_ca_file(fields);
-    let has_ca = !fields.raw(AUTHORITIES).is_empty();
+    let has_ca = !fields.raw(CA_CERTS_FIELD).is_empty();
     let all_present_a_ca = found.controllers.iter().all(|controller| controller.chain.len() > 1);
     if !has_ca {
         let mut der: Vec<_> =
             found.controllers.iter().filter_map(|controller| controller.chain.last()).cloned().collect();
         der.sort();
         der.dedup();
-        fields.set(AUTHORITIES, Certificates { der, had_key: false }.to_pem());
-        fields.set(PRESENTED, if all_present_a_ca { "ca" } else { "own" }.to_owned());
+        fields.set(CA_CERTS_FIELD, CertificateFile { der, had_key: false }.to_pem());
+        fields.set(CA_SOURCE_FIELD, if all_present_a_ca { "ca" } else { "own" }.to_owned());
     }
     let domain = found.base.dns_domain().unwrap_or_default();
     fields.set("servers", servers(&found, &domain, has_ca || all_present_a_ca));
     fields.set("alias", domain.split('.').next().unwrap_or_default().to_uppercase());
     fields.set("base", found.base.to_string());
-    fields.set(super::forms::KIND, found.kind.name().to_owned());
+    fields.set(super::forms::KIND_FIELD, found.kind.name().to_owned());
 }
 
 /// A `dns://` entry also finds later controllers. It needs a CA, and certificates with the domain's name.
@@ -84,46 +85,48 @@ fn servers(found: &DiscoveredDomain, domain: &str, trusts_a_ca: bool) -> String 
 }
 
 /// Refuses certificates from the network unless they are confirmed. A CA file takes their place.
-pub(super) fn require_confirmation(fields: &mut Fields) {
-    if fields.raw(PRESENTED).is_empty() {
+pub(super) fn require_confirmation(fields: &mut FormReader) {
+    if fields.raw(CA_SOURCE_FIELD).is_empty() {
         return;
     }
-    if !fields.raw(CA_FILE).is_empty() {
-        let presented = fields.text(AUTHORITIES);
-        fields.set(AUTHORITIES, String::new());
+    if !fields.raw(CA_FILE_FIELD).is_empty() {
+        let presented = fields.text(CA_CERTS_FIELD);
+        fields.set(CA_CERTS_FIELD, String::new());
         connection_form::take_ca_file(fields);
-        if fields.raw(AUTHORITIES).is_empty() {
-            fields.set(AUTHORITIES, presented);
+        if fields.raw(CA_CERTS_FIELD).is_empty() {
+            fields.set(CA_CERTS_FIELD, presented);
         } else {
-            fields.set(PRESENTED, String::new());
+            fields.set(CA_SOURCE_FIELD, String::new());
         }
-    } else if !fields.is_checked(CONFIRMED) {
+    } else if !fields.is_checked(FINGERPRINTS_MATCH_FIELD) {
         fields.refuse(
-            CONFIRMED,
+            FINGERPRINTS_MATCH_FIELD,
             "compare the fingerprints and select this checkbox, or upload the CA certificate. No password was sent",
         );
     }
 }
 
 /// Asks for that confirmation in the section about trust.
-pub(super) fn ask_for_confirmation(sections: &mut [Section], fields: &Fields) {
-    let is_trust = |section: &&mut Section| section.inputs.iter().any(|input| input.name == AUTHORITIES);
-    let Some(trust) = sections.iter_mut().find(is_trust).filter(|_| !fields.raw(PRESENTED).is_empty()) else {
+pub(super) fn ask_for_confirmation(sections: &mut [FormSection], fields: &FormReader) {
+    let is_trust =
+        |section: &&mut FormSection| section.inputs.iter().any(|input| input.name == CA_CERTS_FIELD);
+    let Some(trust) = sections.iter_mut().find(is_trust).filter(|_| !fields.raw(CA_SOURCE_FIELD).is_empty())
+    else {
         return;
     };
-    let certificates = Certificates::read(fields.raw(AUTHORITIES).as_bytes()).unwrap_or_default();
+    let certificates = CertificateFile::read(fields.raw(CA_CERTS_FIELD).as_bytes()).unwrap_or_default();
     trust.fingerprints = certificates.der.iter().map(|der| certificate_fingerprint(der)).collect();
-    trust.note = if fields.raw(PRESENTED) == "own" {
+    trust.note = if fields.raw(CA_SOURCE_FIELD) == "own" {
         "The servers present these certificates. Once a server renews its certificate, the service stops trusting it. To avoid that, upload the CA certificate, now or later under Domains."
     } else {
         "The servers present these CA certificates."
     }
     .to_owned();
-    trust.inputs.retain(|input| input.name != CA_FILE);
+    trust.inputs.retain(|input| input.name != CA_FILE_FIELD);
     trust.inputs.splice(
         0..0,
         [
-            Input::check(CONFIRMED, "These SHA-256 fingerprints match", "", false),
+            EditInput::check(FINGERPRINTS_MATCH_FIELD, "These SHA-256 fingerprints match", "", false),
             connection_form::ca_file("Or upload the CA certificate instead."),
         ],
     );

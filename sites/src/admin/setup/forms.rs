@@ -1,97 +1,97 @@
 //! The form of each step of the set-up. The set-up knows one domain and one policy: the first of each.
 
-use super::Step;
+use super::SetupStep;
 use crate::admin::directory::connection_form;
-use crate::admin::form::fields::Fields;
-use crate::admin::form::inputs::{Input, Lookup, Section};
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::{EditInput, FormSection, LookupKind};
 use crate::admin::form::preset;
-use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigProblem, DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::directory::DirectoryKind;
 use passquorum_domain::policy::ManagementPolicy;
-use passquorum_domain::policy::preset::Preset;
+use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::ObjectKind;
 
-pub(super) const ORGANISATION: &str = "general.organisation";
-pub(super) const KIND: &str = "kind";
-pub(super) const OUS: &str = "ous";
-pub(super) const GROUPS: &str = "groups";
-pub(super) const ACCOUNT: &str = "account";
-pub(super) const ADMINISTRATORS: &str = "administrators";
-pub(super) const YOU: &str = "you";
-pub(super) const HELPDESK: &str = "helpdesk";
+pub(super) const ORGANISATION_FIELD: &str = "general.organisation";
+pub(super) const KIND_FIELD: &str = "kind";
+pub(super) const OUS_FIELD: &str = "ous";
+pub(super) const GROUPS_FIELD: &str = "groups";
+pub(super) const ACCOUNT_FIELD: &str = "account";
+pub(super) const ADMINISTRATORS_FIELD: &str = "administrators";
+pub(super) const ADMIN_USER_FIELD: &str = "you";
+pub(super) const HELPDESK_FIELD: &str = "helpdesk";
 
-const AS_DN: &str = "Its DN, such as uid=svc-sspr,ou=Services,dc=example,dc=org.";
+const BIND_DN_HINT: &str = "Its DN, such as uid=svc-sspr,ou=Services,dc=example,dc=org.";
 
 /// The kind that a sent form names, or else that of the saved connection.
-pub(super) fn kind(config: &RealmConfig, sent: Option<&Fields>) -> DirectoryKind {
+pub(super) fn kind(config: &RealmConfig, sent: Option<&FormReader>) -> DirectoryKind {
     let saved = config.user_connections().next().map(DomainConnection::kind);
-    sent.and_then(|fields| fields.raw(KIND).parse().ok()).or(saved).unwrap_or_default()
+    sent.and_then(|fields| fields.raw(KIND_FIELD).parse().ok()).or(saved).unwrap_or_default()
 }
 
-pub(super) fn sections(step: Step, config: &RealmConfig, kind: DirectoryKind) -> Vec<Section> {
+pub(super) fn sections(step: SetupStep, config: &RealmConfig, kind: DirectoryKind) -> Vec<FormSection> {
     let connection = config.user_connections().next();
     let base = match connection.map(|connection| &connection.endpoint) {
         Some(DirectoryEndpoint::Ldaps(ldaps)) => ldaps.base.as_str(),
         Some(DirectoryEndpoint::Embedded) | None => "DC=corp,DC=example",
     };
-    let one = |title: &str, note: &str, inputs| vec![Section::new(title, note, inputs)];
+    let one = |title: &str, note: &str, inputs| vec![FormSection::new(title, note, inputs)];
     let container = if kind.is_windows_domain() { "CN=Users" } else { "OU=Groups" };
-    let [groups, ous] = [ObjectKind::Group, ObjectKind::Ou].map(|kind| Lookup::Objects(kind, None));
+    let [groups, ous] = [ObjectKind::Group, ObjectKind::Ou].map(|kind| LookupKind::Objects(kind, None));
     match step {
-        Step::Organisation => one(
+        SetupStep::Organisation => one(
             "Welcome",
             "You need an ordinary user of the directory as the access account, and a group for the administrators. After this page the link is used up, and only this browser can continue.",
-            vec![Input::line(
-                ORGANISATION,
+            vec![EditInput::line(
+                ORGANISATION_FIELD,
                 "Name of your organisation",
                 "Every page shows it.",
                 &config.general.organisation,
             )],
         ),
-        Step::Domain => domain(connection, kind),
-        Step::Users => {
+        SetupStep::Domain => domain(connection, kind),
+        SetupStep::Users => {
             let scopes = || config.policies.first().into_iter().flat_map(|policy| &policy.scope);
             let hint = |kind: &str, name: &str| {
                 format!("One name per line, such as {name} or {kind}={name},{base}.")
             };
             let inputs = vec![
-                Input::lines(
-                    OUS,
+                EditInput::lines(
+                    OUS_FIELD,
                     "Users in these OUs",
                     &hint("OU", "People"),
                     scopes().flat_map(|scope| &scope.allowed_ous),
                 )
                 .looking_up(ous),
-                Input::lines(
-                    GROUPS,
+                EditInput::lines(
+                    GROUPS_FIELD,
                     "Members of these groups",
                     &hint("CN", "Staff"),
                     scopes().flat_map(|scope| &scope.allowed_groups),
                 )
                 .looking_up(groups),
-                preset::input(config.policies.first().map_or(Preset::Standard, closest_preset)),
+                preset::input(config.policies.first().map_or(PolicyPreset::Standard, closest_preset)),
             ];
             one("Who may use self-service?", "They get one policy. You can change all of it later.", inputs)
         }
-        Step::Rights => one(
+        SetupStep::Rights => one(
             "Give the access account its rights",
             if kind.is_windows_domain() {
                 "The script grants what the service needs, and no more. A domain administrator runs it once."
             } else {
                 "The script grants what the service needs, and no more. An administrator of the server runs it once, as its first lines say."
             },
-            vec![Input::line(
-                ACCOUNT,
+            vec![EditInput::line(
+                ACCOUNT_FIELD,
                 "Access account",
                 if kind.is_windows_domain() {
                     "As DOMAIN\\name, with the NetBIOS name of the domain."
                 } else {
-                    AS_DN
+                    BIND_DN_HINT
                 },
                 &connection.map(account).unwrap_or_default(),
             )],
         ),
-        Step::Administrators | Step::Finish => one(
+        SetupStep::Administrators | SetupStep::Finish => one(
             "Who administers the service?",
             if config.policies.first().is_some_and(ManagementPolicy::uses_questions) {
                 "This ends the set-up by link. Then you sign in and register a second factor, which all staff will need. The policy will not serve the members of these groups, so that security questions cannot open their accounts."
@@ -99,32 +99,37 @@ pub(super) fn sections(step: Step, config: &RealmConfig, kind: DirectoryKind) ->
                 "This ends the set-up by link. Then you sign in and register a second factor, which all staff will need. Members of these groups need a passkey or two methods to reset their own password."
             },
             vec![
-                Input::line(
-                    ADMINISTRATORS,
+                EditInput::line(
+                    ADMINISTRATORS_FIELD,
                     "Administrators group",
                     &format!("Such as SSPR-Admins or CN=SSPR-Admins,{container},{base}."),
                     "",
                 )
                 .looking_up(groups),
-                Input::line(YOU, "Your own logon name", "The service checks that you are in that group.", ""),
-                Input::line(HELPDESK, "Helpdesk group", "Optional.", "").looking_up(groups),
+                EditInput::line(
+                    ADMIN_USER_FIELD,
+                    "Your own logon name",
+                    "The service checks that you are in that group.",
+                    "",
+                ),
+                EditInput::line(HELPDESK_FIELD, "Helpdesk group", "Optional.", "").looking_up(groups),
             ],
         ),
     }
 }
 
 /// The preset that an earlier visit to the step chose.
-pub(super) fn closest_preset(policy: &ManagementPolicy) -> Preset {
+pub(super) fn closest_preset(policy: &ManagementPolicy) -> PolicyPreset {
     match (policy.uses_questions(), policy.safeguards.require_notification) {
-        (true, _) => Preset::Classic,
-        (false, true) => Preset::Strict,
-        (false, false) => Preset::Standard,
+        (true, _) => PolicyPreset::Classic,
+        (false, true) => PolicyPreset::Strict,
+        (false, false) => PolicyPreset::Standard,
     }
 }
 
 /// The form of a domain, without the settings that no first day needs.
-fn domain(connection: Option<&DomainConnection>, kind: DirectoryKind) -> Vec<Section> {
-    let is_needless = |input: &Input| {
+fn domain(connection: Option<&DomainConnection>, kind: DirectoryKind) -> Vec<FormSection> {
+    let is_needless = |input: &EditInput| {
         ["former_profile_attribute", "push_sites", "passwords_only", "protected_groups"]
             .contains(&input.name.as_str())
             && input.untouched().is_none_or(|value| value.is_empty())
@@ -137,14 +142,15 @@ fn domain(connection: Option<&DomainConnection>, kind: DirectoryKind) -> Vec<Sec
                 "servers" => {
                     "One per line, in order of preference: ldaps://host:port, or ldap://host:port for StartTLS."
                 }
-                "bind_name" => AS_DN,
+                "bind_name" => BIND_DN_HINT,
                 _ => continue,
             };
             hint.clone_into(&mut input.hint);
         }
     }
-    let is_rare =
-        |input: &Input| ["profile_attribute", connection_form::AUTHORITIES].contains(&input.name.as_str());
+    let is_rare = |input: &EditInput| {
+        ["profile_attribute", connection_form::CA_CERTS_FIELD].contains(&input.name.as_str())
+    };
     sections.into_iter().map(|section| section.with_rare(is_rare)).collect()
 }
 
@@ -158,16 +164,16 @@ fn account(connection: &DomainConnection) -> String {
 }
 
 /// Maps the configuration's problems to the inputs of these forms.
-pub(super) fn located(problems: Vec<Problem>) -> Vec<Problem> {
-    let input = |problem: Problem| {
+pub(super) fn located(problems: Vec<ConfigProblem>) -> Vec<ConfigProblem> {
+    let input = |problem: ConfigProblem| {
         let parts = [
-            ("allowed_ous", OUS),
-            ("allowed_groups", GROUPS),
-            ("administrators", ADMINISTRATORS),
-            ("helpdesk", HELPDESK),
+            ("allowed_ous", OUS_FIELD),
+            ("allowed_groups", GROUPS_FIELD),
+            ("administrators", ADMINISTRATORS_FIELD),
+            ("helpdesk", HELPDESK_FIELD),
         ];
         let input = parts.into_iter().find(|(part, _)| problem.field.contains(part));
-        Problem {
+        ConfigProblem {
             field: input.map_or(problem.field, |(_, input)| input.to_owned()),
             message: problem.message,
         }

@@ -7,7 +7,7 @@ use http_body_util::BodyExt;
 use passquorum_domain::config::DirectoryEndpoint;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use serde_json::{Value, json};
 use tower::ServiceExt;
 use uuid::Uuid;
@@ -56,14 +56,14 @@ impl Api {
 
     fn opened(&self, sealed: &Sealed) -> Vec<u8> {
         let context = self.connection();
-        let opened = self.world.vault.open(Purpose::ServiceAccount, context.0.as_bytes(), sealed);
+        let opened = self.world.vault.open(KeyPurpose::ServiceAccount, context.0.as_bytes(), sealed);
         opened.unwrap().to_vec()
     }
 }
 
 fn sealed_for(api: &Api, clear: &str) -> Sealed {
     let context = api.connection();
-    api.world.vault.seal(Purpose::ServiceAccount, context.0.as_bytes(), clear.as_bytes()).unwrap()
+    api.world.vault.seal(KeyPurpose::ServiceAccount, context.0.as_bytes(), clear.as_bytes()).unwrap()
 }
 
 #[tokio::test]

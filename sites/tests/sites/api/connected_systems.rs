@@ -3,7 +3,7 @@
 use super::Api;
 use crate::fakes::POLICY;
 use passquorum_domain::ports::Vault;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use serde_json::{Value, json};
 
 const PATH: &str = "/api/v1/connected-systems/wiki";
@@ -16,7 +16,7 @@ fn body(url: &str, token: Option<&str>) -> Value {
 fn token(api: &Api) -> Vec<u8> {
     let state = api.consensus.state();
     let scim = state.config().unwrap().general.passwords.connected_systems[0].scim().unwrap();
-    api.world.vault.open(Purpose::ServiceSecret, &scim.context(), &scim.token).unwrap().to_vec()
+    api.world.vault.open(KeyPurpose::ServiceSecret, &scim.context(), &scim.token).unwrap().to_vec()
 }
 
 async fn with_wiki() -> Api {

@@ -3,7 +3,7 @@
 
 use super::Api;
 use crate::fakes::Controller;
-use passquorum_domain::ports::{Fence, Held};
+use passquorum_domain::ports::{ContainerContent, Fence};
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::types::blob::Blob;
 use serde_json::{Value, json};
@@ -85,7 +85,8 @@ async fn the_mirror_is_compared_and_taken_away_to_be_made_anew() {
     api.call("POST", &rebuild, &[], "").await.problem(404, "PQ-NOT-FOUND");
     let legacy = &api.world.directory.legacy;
     *legacy.is_mirrored.lock().unwrap() = true;
-    let meddled = Held { fence: Fence { term: 3, index: 7 }, document: Blob::from(&b"meddled"[..]) };
+    let meddled =
+        ContainerContent { fence: Fence { term: 3, index: 7 }, document: Blob::from(&b"meddled"[..]) };
     *legacy.held.lock().unwrap() = Some(meddled);
     let shown = api.call("GET", MIRROR, &[], "").await.json();
     assert_eq!((&shown["fence"]["term"], &shown["true"]), (&json!(3), &json!(false)));

@@ -3,7 +3,7 @@
 use super::{Answer, Api};
 use passquorum_domain::config::factors::FactorSettings;
 use passquorum_domain::ports::Vault;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use serde_json::{Value, json};
 
 const PATH: &str = "/api/v1/factors";
@@ -37,7 +37,7 @@ impl Api {
     fn clear_secrets(&self) -> Vec<String> {
         let factors = self.factors();
         let opened = factors.secrets().map(|secret| {
-            self.world.vault.open(Purpose::ServiceSecret, &secret.context, secret.sealed).unwrap()
+            self.world.vault.open(KeyPurpose::ServiceSecret, &secret.context, secret.sealed).unwrap()
         });
         opened.map(|clear| String::from_utf8(clear.to_vec()).unwrap()).collect()
     }

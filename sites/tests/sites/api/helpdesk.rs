@@ -18,14 +18,14 @@ use passquorum_domain::policy::helpdesk::{
     CallerCheck, CallerVerification, HelpdeskPolicy, HelpdeskTask, HelpdeskWorkflow, TaskOrder,
 };
 use passquorum_domain::policy::scope::RoleScope;
-use passquorum_domain::ports::{Answered, ExtensionError, Phase, Vault as _};
+use passquorum_domain::ports::{ExtensionError, ScriptOutput, ScriptPhase, Vault as _};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::ids::{PolicyId, WorkflowId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use passquorum_sites::PeerAddress;
-use passquorum_sites_engine::visitor::session::STAFF_SESSION;
+use passquorum_sites_engine::visitor::session::STAFF_SESSION_TTL;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
@@ -144,7 +144,7 @@ async fn an_operator_verifies_a_caller_and_helps_them_with_each_request_on_anoth
     let state = desk.world().consensus.state();
     let last = state.audit().next_back().unwrap();
     assert!(matches!(last.actor, Actor::Helpdesk(_)), "{last:?}");
-    let open = |detail| desk.world().vault.open(Purpose::AuditDetail, &[], detail).unwrap();
+    let open = |detail| desk.world().vault.open(KeyPurpose::AuditDetail, &[], detail).unwrap();
     let mut notes = state.audit().filter_map(|record| record.detail.as_ref()).map(open);
     let note = b"EXAMPLE\\alice, by Hilda Help by way of API token 00000000";
     assert!(notes.any(|text| text.starts_with(note)), "the audit names the program too");
@@ -289,7 +289,7 @@ async fn a_session_and_a_proof_are_worth_nothing_with_another_token_nor_after_th
     desk.session = session;
     desk.world().clock.forward(VERIFIED.valid_for);
     desk.act(HelpdeskTask::ResetPassword, "").await.problem(403, "PQ-FORBIDDEN");
-    desk.world().clock.forward(STAFF_SESSION);
+    desk.world().clock.forward(STAFF_SESSION_TTL);
     desk.find("alice").await.problem(410, "PQ-SESSION-EXPIRED");
     assert!(desk.changes().is_empty());
 }
@@ -428,18 +428,22 @@ async fn what_a_workflow_asks_first_is_told_sent_and_judged() {
         (ExtensionError::Failed("it ended with 1".to_owned()), 502, "PQ-COMMAND-FAILED"),
     ] {
         desk.world().extensions.answer(move |told| {
-            if told.phase == Phase::Executing { Err(error.clone()) } else { Ok(Answered::default()) }
+            if told.phase == ScriptPhase::Executing {
+                Err(error.clone())
+            } else {
+                Ok(ScriptOutput::default())
+            }
         });
         desk.about("alice", "workflow", "one", asked("1")).await.problem(status, code);
     }
     desk.world().extensions.answer(|told| {
-        let refuse = (told.phase == Phase::Executing).then(|| "There is no such ticket.".to_owned());
-        Ok(Answered { refuse, ..Answered::default() })
+        let refuse = (told.phase == ScriptPhase::Executing).then(|| "There is no such ticket.".to_owned());
+        Ok(ScriptOutput { refuse, ..ScriptOutput::default() })
     });
     let refused = desk.about("alice", "workflow", "one", asked("1")).await.problem(403, "PQ-FORBIDDEN");
     assert_eq!(refused["detail"], "There is no such ticket.");
     assert!(desk.changes().is_empty(), "nothing is begun");
-    desk.world().extensions.answer(|_| Ok(Answered::default()));
+    desk.world().extensions.answer(|_| Ok(ScriptOutput::default()));
     desk.about("alice", "workflow", "one", asked("1")).await.problem(409, "PQ-TICKET-USED");
     let told = desk.about("alice", "workflow", "two", asked("1")).await.turn();
     assert_eq!((&told["outcome"], desk.changes()), (&json!("done"), vec!["unlock"]));

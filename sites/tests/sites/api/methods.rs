@@ -7,7 +7,7 @@ use crate::fakes::Controller;
 use crate::helpdesk_tasks::by_method::{add_app, subject, take_methods};
 use crate::notify::{mails, with_mail};
 use crate::services::{NUMBER, play, proof};
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_domain::policy::workflow::{
     Activity, AuthenticationMethod, AuthenticationMethods, Factor, PasscodeAuthentication, RegisterMethods,
@@ -69,7 +69,7 @@ async fn an_administrators_passcode_lets_staff_register_without_their_factor_unt
 #[tokio::test]
 async fn an_administrator_lists_and_removes_the_methods_of_staff_who_get_a_mail() {
     let api = realm().await;
-    with_mail(&api.world, Notices::default());
+    with_mail(&api.world, NoticeRecipients::default());
     api.world.directory.edit("root", |user| user.record.mail = Some("root@corp.example".into()));
     let listed = post(&api, "methods/list", json!({ "name": " Root@example.com " })).await.turn();
     assert_eq!(

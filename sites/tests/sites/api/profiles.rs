@@ -3,15 +3,15 @@
 use super::Api;
 use crate::fakes::{Controller, config, policy};
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, RequirementsDigest};
+use passquorum_domain::policy::profile::{AttributeVersion, DirectoryProfile, RequirementsDigest};
 use passquorum_domain::policy::qa::QaProfile;
 use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::audit::{AuditEvent, ProfileTask};
 use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
-use passquorum_domain::types::sealed::{Purpose, Sealed};
-use passquorum_sites::{Registered, seal_profile};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
+use passquorum_sites::{RegisteredProfile, seal_profile};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
@@ -30,7 +30,7 @@ impl Api {
     /// The keyed hash that identifies a user in records.
     fn subject(&self, account: &str) -> KeyedHash {
         let guid = self.world.directory.user(account).record.user.guid;
-        self.world.vault.keyed_hash(Purpose::Subject, &guid.0).unwrap()
+        self.world.vault.keyed_hash(KeyPurpose::Subject, &guid.0).unwrap()
     }
 
     async fn task(&self, path: &str, body: Value) -> Vec<Value> {
@@ -151,7 +151,7 @@ async fn a_migration_seals_kept_answers_anew_too() {
         let held = api.profile("alice").unwrap();
         let (format, sealed) = held.as_bytes().split_first().unwrap();
         let context = [guid.as_slice(), &[*format]].concat();
-        let clear = api.world.vault.open(Purpose::Profile, &context, &Sealed(Blob::from(sealed))).unwrap();
+        let clear = api.world.vault.open(KeyPurpose::Profile, &context, &Sealed(Blob::from(sealed))).unwrap();
         let inside: Value = serde_json::from_slice(&clear).unwrap();
         serde_json::from_value::<Sealed>(inside["profile"]["entries"][0]["kept"].clone()).unwrap()
     };
@@ -162,7 +162,7 @@ async fn a_migration_seals_kept_answers_anew_too() {
     let after = kept();
     assert_ne!(after, before, "it would stay under the older key");
     let context = [guid.as_slice(), Uuid::from_u128(1).as_bytes()].concat();
-    let answer = api.world.vault.open(Purpose::KeptAnswer, &context, &after).unwrap();
+    let answer = api.world.vault.open(KeyPurpose::KeptAnswer, &context, &after).unwrap();
     assert_eq!(answer.as_slice(), b"Ulm");
 }
 
@@ -170,17 +170,18 @@ async fn a_migration_seals_kept_answers_anew_too() {
 async fn answers_that_are_brought_in_leave_a_private_address_as_it_is() {
     let api = Api::new();
     let guid = api.world.directory.user("alice").record.user.guid;
-    let held = HeldProfile::in_one(None, AttributeVersion { attribute: "comment".into(), version: Some(0) });
+    let held =
+        DirectoryProfile::in_one(None, AttributeVersion { attribute: "comment".into(), version: Some(0) });
     let private_address = Some("ann@home.example".parse().unwrap());
     let profile = QaProfile { private_address, ..QaProfile::default() };
-    let registered = Registered { profile, made_under: RequirementsDigest::NONE };
+    let registered = RegisteredProfile { profile, made_under: RequirementsDigest::NONE };
     let value = seal_profile(&*api.world.vault, guid, registered, &held).unwrap();
     api.world.directory.edit("alice", |user| user.profile = Some(value));
     let inside = || {
         let held = api.profile("alice").unwrap();
         let (format, sealed) = held.as_bytes().split_first().unwrap();
         let context = [guid.0.as_slice(), &[*format]].concat();
-        let clear = api.world.vault.open(Purpose::Profile, &context, &Sealed(Blob::from(sealed))).unwrap();
+        let clear = api.world.vault.open(KeyPurpose::Profile, &context, &Sealed(Blob::from(sealed))).unwrap();
         let inside: Value = serde_json::from_slice(&clear).unwrap();
         let profile = &inside["profile"];
         (profile["entries"].as_array().unwrap().len(), profile["private_address"].clone())

@@ -7,7 +7,7 @@ use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::Vault;
 use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::blob::Blob;
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use serde_json::{Value, json};
 
 const REVISIONS: &str = "/api/v1/config/revisions";
@@ -122,7 +122,7 @@ async fn going_back_makes_a_new_revision_on_top_of_the_one_that_was_seen() {
 async fn a_revision_whose_passwords_are_gone_does_not_come_back_and_each_is_named() {
     let api = Api::new();
     let id = api.consensus.state().config().unwrap().connections[0].id;
-    let seal = |text: &[u8]| api.world.vault.seal(Purpose::ServiceAccount, id.0.as_bytes(), text).unwrap();
+    let seal = |text: &[u8]| api.world.vault.seal(KeyPurpose::ServiceAccount, id.0.as_bytes(), text).unwrap();
     api.connect(Sealed(Blob::from(&b"sealed under a key that is gone"[..])));
     api.connect(seal(b"planted-secret"));
     api.connect(seal(b"planted-other"));
@@ -219,7 +219,7 @@ async fn a_revision_of_before_a_rule_comes_back_as_it_was() {
 }
 
 fn sealed_as(api: &Api, id: uuid::Uuid) -> Sealed {
-    api.world.vault.seal(Purpose::ServiceAccount, id.as_bytes(), b"secret").unwrap()
+    api.world.vault.seal(KeyPurpose::ServiceAccount, id.as_bytes(), b"secret").unwrap()
 }
 
 fn sealed(api: &Api) -> Sealed {

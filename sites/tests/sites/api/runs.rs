@@ -13,7 +13,7 @@ use passquorum_domain::policy::workflow::{Activity, Captcha, PasswordAuthenticat
 use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::audit::AuditEvent;
 use passquorum_domain::state::token::ApiScope;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use passquorum_sites::PeerAddress;
 use serde_json::{Map, Value, json};
@@ -263,7 +263,7 @@ async fn attempts_count_for_the_source_by_way_of_the_program() {
     }
     portal.take(&[("password", "Wrong-Pass-1")]).await.problem(429, "PQ-TOO-MANY-REQUESTS");
     let state = portal.world().consensus.state();
-    let open = |detail| portal.world().vault.open(Purpose::AuditDetail, &[], detail).unwrap();
+    let open = |detail| portal.world().vault.open(KeyPurpose::AuditDetail, &[], detail).unwrap();
     let mut notes = state.audit().filter_map(|record| record.detail.as_ref()).map(open);
     let way = b"192.0.2.7 by way of API token 00000000";
     assert!(notes.any(|note| note.windows(way.len()).any(|part| part == way)));

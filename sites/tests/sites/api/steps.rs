@@ -6,10 +6,10 @@ use crate::browser::{ANSWERS, Browser, Page, STEP, register, start};
 use crate::fakes::{FakeExtensions, World};
 use crate::notify::with_mail;
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::password_rules::{
-    ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule, RepetitionRule, SequenceRule,
-    SymmetryRule, UserProperty,
+    ComplexityRule, LegacyDictionaryRule, LegacyPropertiesRule, LengthRule, PasswordRule, RepetitionRule,
+    SequenceRule, SymmetryRule, UserProperty,
 };
 use passquorum_domain::policy::workflow::*;
 use passquorum_domain::types::time::Span;
@@ -132,7 +132,7 @@ fn own_form() -> CustomActivity {
 async fn world(steps: Vec<Activity>) -> World {
     let world = World::raised();
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
-    with_mail(&world, Notices { user: false, administrators: false });
+    with_mail(&world, NoticeRecipients { user: false, administrators: false });
     let bound = Some(2);
     let case_sensitive = false;
     let mut policy = world.consensus.state().config().unwrap().policies[0].clone();
@@ -147,8 +147,11 @@ async fn world(steps: Vec<Activity>) -> World {
             part: Some(5),
             case_sensitive,
         }),
-        PasswordRule::Dictionary(DictionaryRule { words: ["Quarterly".to_owned()].into(), anywhere: true }),
-        PasswordRule::Properties(PropertiesRule {
+        PasswordRule::Dictionary(LegacyDictionaryRule {
+            words: ["Quarterly".to_owned()].into(),
+            anywhere: true,
+        }),
+        PasswordRule::Properties(LegacyPropertiesRule {
             properties: [UserProperty::AccountName].into(),
             shortest: 3,
         }),
@@ -160,8 +163,8 @@ async fn world(steps: Vec<Activity>) -> World {
 
 #[tokio::test]
 async fn each_kind_of_step_is_told_as_its_page_shows_it() {
-    let code = MailCodeAuthentication::default();
-    let questions = QuestionAuthentication::asking(AskedQuestions::All);
+    let code = EmailCodeAuthentication::default();
+    let questions = QuestionAuthentication::asking(QuestionSelection::All);
     let methods = vec![
         AuthenticationMethod::MailCode(code),
         AuthenticationMethod::Questions(questions.clone()),

@@ -2,7 +2,7 @@
 
 use super::Api;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::token::{JoinToken, TokenRecord};
 use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId, KeyedHash};
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -30,7 +30,7 @@ async fn a_use_is_noted_beside_the_request_and_every_ten_minutes_at_most() {
     api.call("GET", "/api/v1/status", &[], "").await;
     let first = api.last_used().await;
     assert!(first.is_some());
-    api.world.clock.forward(TokenRecord::USE_NOTED_EVERY);
+    api.world.clock.forward(TokenRecord::USE_RECORD_INTERVAL);
     api.call("GET", "/api/v1/status", &[], "").await;
     let second = api.last_used().await;
     assert!(second > first);
@@ -49,7 +49,8 @@ async fn a_join_token_is_revoked_until_a_node_has_used_it() {
     api.world.raise();
     let expires_at = api.consensus.state().totals().latest.plus(Span::hours(1));
     let id = JoinTokenId(Uuid::from_u128(5));
-    let token = JoinToken { id, secret: KeyedHash([5; 32]), role: Role::Voter, expires_at, used_by: None };
+    let token =
+        JoinToken { id, secret: KeyedHash([5; 32]), role: NodeRole::Voter, expires_at, used_by: None };
     api.consensus.apply(Action::CreateJoinToken(token)).unwrap();
     let listed = api.call("GET", "/api/v1/join-tokens", &[], "").await.json();
     assert_eq!((&listed[0]["role"], &listed[0]["used_by"]), (&"voter".into(), &Value::Null));

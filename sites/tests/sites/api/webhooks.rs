@@ -8,9 +8,9 @@ use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
 use passquorum_domain::state::token::ApiScope;
-use passquorum_domain::state::webhook::{WebhookFault, WebhookStep};
+use passquorum_domain::state::webhook::{WebhookError, WebhookStep};
 use passquorum_domain::types::ids::{KeyedHash, NodeId, TicketId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use passquorum_domain::webhook::Webhook;
 use serde_json::{Value, json};
@@ -48,7 +48,7 @@ async fn a_secret_is_sealed_for_its_webhook_and_host_and_is_in_no_answer() {
     assert!(!refused.problem(422, "PQ-INVALID-CONFIG").to_string().contains("whsec_short"));
     assert_eq!(api.on_top("PUT", &path(1), &body(siem, Some(SECRET))).await.status, 200);
     let kept = api.webhooks().remove(0);
-    let open = |context: &[u8]| api.world.vault.open(Purpose::Webhook, context, &kept.secret);
+    let open = |context: &[u8]| api.world.vault.open(KeyPurpose::Webhook, context, &kept.secret);
     assert_eq!(open(&Webhook::context(kept.id, &kept.url)).unwrap().len(), 24);
 
     // The stored secret stays for the same host, but not for another.
@@ -100,7 +100,7 @@ async fn it_is_told_what_waits_and_what_went_wrong_and_a_webhook_is_removed() {
     api.on_top("PUT", &path(1), &body("https://siem.corp.example", Some(SECRET))).await;
     let id = api.webhooks()[0].id;
     let from = api.consensus.state().webhook(id).unwrap().place;
-    let step = WebhookStep::Failed(WebhookFault::Answered(503));
+    let step = WebhookStep::Failed(WebhookError::HttpStatus(503));
     api.consensus.apply(Action::MoveWebhook { webhook: id, from, step }).unwrap();
     let told = api.call("GET", "/api/v1/webhooks", &[], "").await.json();
     assert_eq!((&told[0]["name"], &told[0]["delivered_at"]), (&json!("SIEM"), &Value::Null));
@@ -171,8 +171,11 @@ async fn a_credential_is_in_no_answer_and_does_not_follow_a_webhook_to_another_s
     siem["credential"] = Value::Null;
     assert_eq!(api.on_top("PUT", &path(1), &siem).await.status, 200);
     let kept = api.webhooks().remove(0);
-    let opened =
-        api.world.vault.open(Purpose::Webhook, &kept.credential_context(), kept.credential.as_ref().unwrap());
+    let opened = api.world.vault.open(
+        KeyPurpose::Webhook,
+        &kept.credential_context(),
+        kept.credential.as_ref().unwrap(),
+    );
     assert_eq!(*opened.unwrap(), b"Splunk T0KEN");
 
     let other = [

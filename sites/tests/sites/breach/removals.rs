@@ -6,10 +6,12 @@ use crate::daily_tasks::send_all;
 use crate::helpdesk_tasks::by_method::at_methods;
 use crate::notify::{configure_mail, mails};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::state::daily_task::TaskAdvance;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_sites_engine::profiles::profile_tasks::{self, Listener, RemovalSelection, TaskContext};
+use passquorum_sites_engine::profiles::profile_tasks::{
+    self, ProgressListener, RemovalSelection, TaskContext,
+};
 use std::sync::Arc;
 
 const REMOVE: (&str, &str) = ("end_methods", "on");
@@ -26,7 +28,7 @@ async fn enrol(world: &World, count: usize) -> Vec<String> {
         world.consensus.apply(action).unwrap();
         addresses.push(format!("{name}@corp.example"));
     }
-    configure_mail(world, Notices::default());
+    configure_mail(world, NoticeRecipients::default());
     world.directory.edit("bob", |user| user.record.mail = Some("bob@corp.example".into()));
     addresses
 }
@@ -62,7 +64,7 @@ async fn needs_passcode(world: &World, account: &str) -> bool {
 #[tokio::test]
 async fn a_bulk_removal_emails_each_affected_user_once() {
     let world = World::raised();
-    let expected = enrol(&world, TaskAdvance::ROOM + 20).await;
+    let expected = enrol(&world, TaskAdvance::OUTBOX_QUOTA + 20).await;
     request(&mut administrator(&world).await, &[STAFF, REMOVE]).await;
     world.directory.set_controller(Controller::Down);
     work_off(&world, 1).await;
@@ -75,13 +77,14 @@ async fn a_bulk_removal_emails_each_affected_user_once() {
 #[tokio::test]
 async fn unregistering_emails_each_affected_user_once() {
     let world = World::raised();
-    let expected = enrol(&world, TaskAdvance::ROOM + 20).await;
+    let expected = enrol(&world, TaskAdvance::OUTBOX_QUOTA + 20).await;
     let context = TaskContext { ports: Arc::new(world.ports()), actor: Actor::Realm, dry_run: false };
     let connection = world.consensus.state().config().unwrap().connections.first().unwrap().clone();
     let selection = RemovalSelection::Group(DistinguishedName::parse(STAFF.1).unwrap());
     let (progress, _receiver) = tokio::sync::mpsc::channel(10_000);
     let result =
-        profile_tasks::unregister(&context, &connection, &selection, false, Listener::new(progress)).await;
+        profile_tasks::unregister(&context, &connection, &selection, false, ProgressListener::new(progress))
+            .await;
     assert!(result.is_ok());
     assert_paced_delivery(&world, &expected).await;
 }

@@ -4,7 +4,7 @@ use super::{DAY, enforce, finish, leader, told};
 use crate::fakes::{Controller, World};
 use crate::notify::with_mail;
 use crate::password_policies::{change, configure, policy};
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::enforcement::{EnforcementRules, ReminderRule};
 use passquorum_domain::ports::Clock as _;
 use passquorum_domain::types::time::Span;
@@ -72,7 +72,7 @@ async fn a_user_who_cannot_change_their_password_is_not_made_to() {
 #[tokio::test]
 async fn a_user_is_reminded_before_the_policy_ends_a_password_that_the_domain_would_never_end() {
     let world = World::raised();
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     enforce(&world, EnforcementRules { registration: None, password_expiry: Some(ReminderRule::on([3])) });
     with_age(&world, "on");
     let now = world.clock.now();

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::method_list::first_password::{allow_links, open, sent};
-use passquorum_domain::ports::{Clock as _, DirectoryReason};
+use passquorum_domain::ports::{Clock as _, DirectoryErrorKind};
 use passquorum_domain::types::time::Span;
 
 /// Makes alice a new employee who has nothing to register, and opens her link.
@@ -37,7 +37,7 @@ async fn a_link_sets_only_new_and_unused_accounts() {
 async fn a_retry_after_a_link_sets_no_used_account() {
     let world = world().await;
     let mut browser = open_link(&world).await;
-    world.second.set_controller(Controller::Fails(DirectoryReason::Unreachable));
+    world.second.set_controller(Controller::Fails(DirectoryErrorKind::Unreachable));
     says(&choose(&mut browser, NEW).await, RETRY);
     world.second.set_controller(Controller::Up);
     says(&browser.post(STEP, &[("password", NEW)]).await, NOT_ALLOWED);

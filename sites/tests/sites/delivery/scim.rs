@@ -3,7 +3,7 @@
 use super::*;
 use async_trait::async_trait;
 use passquorum_domain::config::factors::HttpMethod;
-use passquorum_domain::ports::{Datagrams, HttpRequest, HttpResponse, ServiceError, Services};
+use passquorum_domain::ports::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
 use serde_json::{Value, json};
 use std::sync::{Arc, Mutex};
@@ -16,7 +16,7 @@ struct ScimService {
 }
 
 #[async_trait]
-impl Services for ScimService {
+impl ExternalServices for ScimService {
     async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         assert!(
             request.headers.iter().any(|(name, value)| name == "Authorization" && **value == "Bearer token")
@@ -31,8 +31,8 @@ impl Services for ScimService {
         self.patch.clone().map(|status| HttpResponse { status, body: Vec::new().into() })
     }
 
-    async fn udp(&self, _: &HostPort) -> Result<Box<dyn Datagrams>, ServiceError> {
-        Err(ServiceError::Late)
+    async fn udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+        Err(ServiceError::Timeout)
     }
 }
 
@@ -40,7 +40,7 @@ async fn connect(users: Value, patch: Result<u16, ServiceError>) -> (World, Arc<
     let world = world().await;
     let url = "https://scim.example.com/v2/".parse().unwrap();
     let token =
-        world.vault.seal(Purpose::ServiceSecret, b"scim https://scim.example.com/v2", b"token").unwrap();
+        world.vault.seal(KeyPurpose::ServiceSecret, b"scim https://scim.example.com/v2", b"token").unwrap();
     let target = ScimTarget {
         url,
         token,
@@ -75,7 +75,7 @@ async fn only_a_clear_answer_counts_as_set_or_refused() {
         (Ok(503), "did not reach it"),
         (Ok(202), "did not answer"),
         (Ok(502), "did not answer"),
-        (Err(ServiceError::Late), "did not answer"),
+        (Err(ServiceError::Timeout), "did not answer"),
     ] {
         let (page, patched) = reset_with(list(&[json!({ "id": "a/b?", "userName": "ALICE" })]), answer).await;
         says(&page, words);

@@ -8,7 +8,7 @@ use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, DomainConnectio
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::ports::Vault as _;
 use passquorum_domain::types::ids::{PolicyId, WorkflowId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_sites_engine::users;
 use serde_json::json;
 use std::collections::BTreeSet;
@@ -21,7 +21,7 @@ fn two_connections(world: &World, base: &str) -> RealmConfig {
     config.connections.push(second);
     for (connection, base) in config.connections.iter_mut().zip(["DC=example,DC=com", base]) {
         let password =
-            world.vault.seal(Purpose::ServiceAccount, connection.id.0.as_bytes(), b"Svc-0ld-Secret");
+            world.vault.seal(KeyPurpose::ServiceAccount, connection.id.0.as_bytes(), b"Svc-0ld-Secret");
         let settings = json!({
             "servers": ["ldaps://dc1.example.com"], "base": base, "authorities": "-----BEGIN CERTIFICATE-----",
             "bind_name": "svc", "bind_password": password.unwrap(),

@@ -15,7 +15,7 @@ use passquorum_domain::types::ids::Revision;
 
 const ANOTHER: &str = "Choose another method";
 const TOO_FEW: &str = "You have not registered enough methods";
-const TWO: Requirement = Requirement::any(2);
+const TWO: ProofRequirement = ProofRequirement::any(2);
 const QUESTIONS: &str = "0";
 const APP: &str = "1";
 const PASSKEY: &str = "2";
@@ -24,7 +24,7 @@ const PASSWORD: &str = "4";
 
 fn all() -> AuthenticationMethods {
     AuthenticationMethods::any_of(vec![
-        AuthenticationMethod::Questions(QuestionAuthentication::asking(AskedQuestions::All)),
+        AuthenticationMethod::Questions(QuestionAuthentication::asking(QuestionSelection::All)),
         AuthenticationMethod::Factor(Factor::App),
         AuthenticationMethod::Factor(Factor::Passkey),
         AuthenticationMethod::Factor(Factor::RecoveryCode),
@@ -102,7 +102,7 @@ async fn a_right_answer_of_one_method_forgives_no_guess_at_another() {
 
 #[tokio::test]
 async fn only_methods_of_the_needed_strength_are_offered_and_who_has_none_is_told() {
-    let world = world(AuthenticationMethods { needs: Requirement { strong: 1, ..TWO }, ..all() }).await;
+    let world = world(AuthenticationMethods { needs: ProofRequirement { strong: 1, ..TWO }, ..all() }).await;
     add_codes(&mut alice(&world).await).await;
     assert_eq!(offered(&by_questions(&world, "alice").await.1), [RECOVERY]);
     let (_, page) = by_questions(&world, "bob").await;
@@ -114,8 +114,8 @@ async fn staff_and_privileged_groups_need_more_and_a_missing_group_makes_everybo
     let with = |group: &str| {
         let groups =
             vec![RoleScope { connection: CONNECTION, group: DistinguishedName::parse(group).unwrap() }];
-        let needs = Requirement { phishing_resistant: true, ..Requirement::default() };
-        AuthenticationMethods { privileged: Some(Privileged { groups, needs }), ..all() }
+        let needs = ProofRequirement { phishing_resistant: true, ..ProofRequirement::default() };
+        AuthenticationMethods { privileged: Some(PrivilegedRequirement { groups, needs }), ..all() }
     };
     let world = world(with("CN=PQ Helpdesk,DC=example,DC=com")).await;
     let device = add_passkey(&mut overview(&world, "root", "Rita-0ld-Secret").await.0, 1).await;
@@ -162,7 +162,7 @@ fn a_policy_cannot_need_more_than_it_offers_nor_offer_what_is_not_set_up() {
         ConfigChange::PutPolicy(Box::new(policy))
     };
     let problem = |methods| config.with(change(methods)).unwrap_err().remove(0).message;
-    let needs = Requirement { strong: 4, ..TWO };
+    let needs = ProofRequirement { strong: 4, ..TWO };
     assert!(problem(AuthenticationMethods { needs, ..all() }).contains("must offer enough"));
     let mut methods = all();
     methods.offered.push(AuthenticationMethod::Factor(Factor::Radius));

@@ -8,7 +8,7 @@ use crate::browser::{ANSWERS, Browser, STEP, start};
 use crate::fakes::World;
 use crate::notify::{letters, with_mail};
 use passquorum_domain::authentication::passcode::PasscodeText;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::policy::workflow::*;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::time::Span;
@@ -61,7 +61,7 @@ async fn a_user_adds_and_removes_one_method_at_a_time_and_needs_one_to_finish() 
 async fn a_password_alone_changes_nothing_for_a_user_who_has_a_credential() {
     let (world, mut alice) = asking(Factor::App).await;
     let (mut early, _) = overview(&world, "alice", "Alice-0ld-Secret").await;
-    let thiefs = totp::Key::parse(shown(&press(&mut early, "add-app").await)).unwrap();
+    let thiefs = totp::TotpKey::parse(shown(&press(&mut early, "add-app").await)).unwrap();
     let key = add_app(&world, &mut alice, 0).await;
     let remove = format!("remove-{}", between(&alice.get(STEP).await, "name=\"remove-", "\""));
     early.post(STEP, &[("code", &code(&world, &thiefs, 0))]).await;
@@ -132,7 +132,7 @@ async fn a_user_has_three_apps_at_most_and_each_passkey_once() {
     let mut twin = alice.clone();
     press(&mut twin, "back").await;
     add_codes(&mut twin).await;
-    let fourth = totp::Key::parse(shown(&press(&mut twin, "add-app").await)).unwrap();
+    let fourth = totp::TotpKey::parse(shown(&press(&mut twin, "add-app").await)).unwrap();
     add_app(&world, &mut alice, 0).await;
     assert_eq!(press(&mut alice, "add-app").await.heading(), OVERVIEW);
     assert!(twin.post(STEP, &[("code", &code(&world, &fourth, 0))]).await.html.contains("Remove one first."));
@@ -152,9 +152,9 @@ async fn a_user_has_three_apps_at_most_and_each_passkey_once() {
 #[tokio::test]
 async fn a_private_address_is_confirmed_and_shown_without_leaving_the_overview() {
     let world = World::raised();
-    with_mail(&world, Notices { user: false, administrators: false });
+    with_mail(&world, NoticeRecipients { user: false, administrators: false });
     let methods = RegisterMethods {
-        offered: [Registrable::PrivateAddress].into(),
+        offered: [RegistrableMethod::PrivateAddress].into(),
         least: 1,
         ..RegisterMethods::usual()
     };

@@ -1,7 +1,7 @@
 //! A user of the domain in memory.
 
 use passquorum_domain::directory::{DistinguishedName, UserRecord};
-use passquorum_domain::policy::profile::{AttributeVersion, HeldProfile, ProfileValue};
+use passquorum_domain::policy::profile::{AttributeVersion, DirectoryProfile, ProfileValue};
 use passquorum_domain::types::time::Timestamp;
 
 #[derive(Debug, Clone)]
@@ -32,8 +32,8 @@ pub(crate) struct FakeUser {
 }
 
 impl FakeUser {
-    pub(super) fn held_profile(&self) -> HeldProfile {
+    pub(super) fn held_profile(&self) -> DirectoryProfile {
         let place = AttributeVersion { attribute: "comment".into(), version: Some(self.profile_version) };
-        HeldProfile::in_one(self.profile.clone(), place)
+        DirectoryProfile::in_one(self.profile.clone(), place)
     }
 }

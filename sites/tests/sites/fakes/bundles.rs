@@ -3,7 +3,7 @@
 #![expect(clippy::unwrap_used, reason = "a fake that is wrong must stop the test")]
 
 use passquorum_domain::config::BundledWorkflows;
-use passquorum_domain::ports::{Bundle, BundleError, Bundles, Fingerprint, Signer};
+use passquorum_domain::ports::{BundleError, BundleService, BundleSigner, CaFingerprint, SignedBundle};
 
 pub(super) struct FakeBundles;
 
@@ -16,19 +16,19 @@ pub(crate) fn signed(name: &str, contents: &BundledWorkflows) -> String {
     format!("{name}\n{json}")
 }
 
-impl Bundles for FakeBundles {
+impl BundleService for FakeBundles {
     fn write(&self, contents: &BundledWorkflows) -> Result<String, BundleError> {
         Ok(signed(OWN, contents))
     }
 
-    fn read(&self, text: &str, trusted: Option<Fingerprint>) -> Result<Bundle, BundleError> {
+    fn read(&self, text: &str, trusted: Option<CaFingerprint>) -> Result<SignedBundle, BundleError> {
         let (name, contents) = text.split_once('\n').ok_or(BundleError::Unsigned)?;
-        let fingerprint = Fingerprint([u8::try_from(name.len()).unwrap(); 32]);
-        let signer = Signer { name: name.to_owned(), fingerprint };
+        let fingerprint = CaFingerprint([u8::try_from(name.len()).unwrap(); 32]);
+        let signer = BundleSigner { name: name.to_owned(), fingerprint };
         if name != OWN && Some(fingerprint) != trusted {
-            return Err(BundleError::Stranger(signer));
+            return Err(BundleError::UntrustedSigner(signer));
         }
-        let (workflows, questions) = serde_json::from_str(contents).map_err(|_| BundleError::Changed)?;
-        Ok(Bundle { signer, contents: BundledWorkflows { workflows, questions } })
+        let (workflows, questions) = serde_json::from_str(contents).map_err(|_| BundleError::BadSignature)?;
+        Ok(SignedBundle { signer, contents: BundledWorkflows { workflows, questions } })
     }
 }

@@ -7,11 +7,11 @@ use async_trait::async_trait;
 use passquorum_domain::config::{ConfigChange, MirrorSettings};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::*;
-use passquorum_domain::state::State;
-use passquorum_domain::state::apply::{Founder, NewEpoch};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::apply::{FirstNode, NewEpoch};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::state::outcome::Outcome;
+use passquorum_domain::state::outcome::CommandOutcome;
 use passquorum_domain::types::ids::{NodeId, RequestId};
 use std::sync::{Arc, Mutex};
 use uuid::Uuid;
@@ -32,10 +32,10 @@ pub(crate) enum Quorum {
 }
 
 pub(crate) struct FakeConsensus {
-    pub(crate) state: Mutex<State>,
+    pub(crate) state: Mutex<RealmState>,
     pub(super) quorum: Mutex<Quorum>,
     /// The stale state that this node sees while it lags.
-    pub(super) behind: Mutex<Option<State>>,
+    pub(super) behind: Mutex<Option<RealmState>>,
     /// The term in which this node leads.
     pub(crate) term: Mutex<u64>,
 }
@@ -50,7 +50,7 @@ impl FakeConsensus {
         *lock(&self.behind) = Some(self.state());
     }
 
-    pub(crate) fn state(&self) -> State {
+    pub(crate) fn state(&self) -> RealmState {
         lock(&self.state).clone()
     }
 
@@ -65,7 +65,7 @@ impl FakeConsensus {
     /// Starts a new epoch, as a recovery does.
     pub(crate) fn begin_epoch(&self, epoch: u32) {
         let at = self.state().totals().latest;
-        let new = NewEpoch { epoch, founder: Founder::Recovered(NodeId(1)), at, index: 1 };
+        let new = NewEpoch { epoch, founder: FirstNode::Recovered(NodeId(1)), at, index: 1 };
         lock(&self.state).begin_epoch(new).unwrap();
     }
 
@@ -74,7 +74,7 @@ impl FakeConsensus {
         self.apply(Action::change_config(base, change)).unwrap();
     }
 
-    pub(crate) fn apply(&self, action: Action) -> Outcome {
+    pub(crate) fn apply(&self, action: Action) -> CommandOutcome {
         let request = RequestId::Internal(Uuid::new_v4());
         let at = self.state().totals().latest;
         let command = Command { request, at, actor: Actor::Realm, detail: None, action };
@@ -92,7 +92,7 @@ impl LeaderReads for FakeConsensus {
 
 #[async_trait]
 impl Consensus for FakeConsensus {
-    async fn propose(&self, command: Command) -> Result<Outcome, ProposeError> {
+    async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
         let quorum = *lock(&self.quorum);
         match quorum {
             Quorum::Whole => {
@@ -118,7 +118,7 @@ impl Consensus for FakeConsensus {
         }
     }
 
-    async fn read(&self, consistency: Consistency) -> Result<Arc<State>, ReadError> {
+    async fn read(&self, consistency: Consistency) -> Result<Arc<RealmState>, ReadError> {
         let quorum = *lock(&self.quorum);
         match consistency {
             Consistency::Local => Ok(self.local()),
@@ -128,7 +128,7 @@ impl Consensus for FakeConsensus {
         }
     }
 
-    fn local(&self) -> Arc<State> {
+    fn local(&self) -> Arc<RealmState> {
         Arc::new(lock(&self.behind).clone().unwrap_or_else(|| self.state()))
     }
 

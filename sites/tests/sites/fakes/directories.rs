@@ -3,7 +3,7 @@
 use super::{CONNECTION, FakeDirectory, SECOND, lock};
 use async_trait::async_trait;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection};
-use passquorum_domain::directory::{Address, DirectoryKind, DistinguishedName};
+use passquorum_domain::directory::{ControllerAddress, DirectoryKind, DistinguishedName};
 use passquorum_domain::ports::discovery::{DiscoveredController, DiscoveredDomain};
 use passquorum_domain::ports::*;
 use passquorum_domain::types::ids::ConnectionId;
@@ -13,12 +13,12 @@ use std::sync::Arc;
 pub(super) struct OneDomain(pub(super) Arc<FakeDirectory>, pub(super) Arc<FakeDirectory>);
 
 #[async_trait]
-impl Directories for OneDomain {
+impl DirectoryProvider for OneDomain {
     async fn open(&self, connection: ConnectionId) -> Result<Arc<dyn Directory>, DirectoryError> {
         match connection {
             CONNECTION => Ok(self.0.clone()),
             SECOND => Ok(self.1.clone()),
-            _ => Err(FakeDirectory::error("open", DirectoryReason::NotFound, Retry::Pointless)),
+            _ => Err(FakeDirectory::error("open", DirectoryErrorKind::NotFound, RetrySafety::Pointless)),
         }
     }
 
@@ -26,23 +26,24 @@ impl Directories for OneDomain {
     async fn try_out(&self, connection: &DomainConnection) -> Result<(), DirectoryError> {
         match &connection.endpoint {
             DirectoryEndpoint::Ldaps(ldaps) if ldaps.bind_name == "wrong" => {
-                Err(FakeDirectory::error("bind", DirectoryReason::BindRefused, Retry::Pointless))
+                Err(FakeDirectory::error("bind", DirectoryErrorKind::BindRefused, RetrySafety::Pointless))
             }
             _ => self.0.check().await,
         }
     }
 
     /// Knows the domain `corp.example` and the OpenLDAP server `ldap.corp.example`. Each presents only its own certificate.
-    async fn discover(&self, name: &Address) -> Result<DiscoveredDomain, DirectoryError> {
-        let unreachable = || FakeDirectory::error("discover", DirectoryReason::Unreachable, Retry::Safe);
+    async fn discover(&self, name: &ControllerAddress) -> Result<DiscoveredDomain, DirectoryError> {
+        let unreachable =
+            || FakeDirectory::error("discover", DirectoryErrorKind::Unreachable, RetrySafety::Safe);
         let is_openldap = name.host() == "ldap.corp.example";
         let found = || {
             let chain =
-                passquorum_text::Certificates::read(include_bytes!("../authorities/other.pem")).ok()?.der;
+                passquorum_text::CertificateFile::read(include_bytes!("../authorities/other.pem")).ok()?.der;
             let (kind, address) = if is_openldap {
                 (DirectoryKind::Openldap, name.clone())
             } else {
-                (DirectoryKind::ActiveDirectory, Address::parse("ldaps://dc1.corp.example").ok()?)
+                (DirectoryKind::ActiveDirectory, ControllerAddress::parse("ldaps://dc1.corp.example").ok()?)
             };
             let controllers = vec![DiscoveredController { address, chain, is_certified_for_domain: true }];
             Some(DiscoveredDomain {
@@ -63,7 +64,7 @@ impl Directories for OneDomain {
         Ok(Some(Arc::clone(&self.0.legacy) as _))
     }
 
-    async fn mirrored(&self) -> Result<Option<Arc<dyn Container>>, ContainerError> {
+    async fn mirrored(&self) -> Result<Option<Arc<dyn StorageContainer>>, ContainerError> {
         Ok(lock(&self.0.legacy.is_mirrored).then(|| Arc::clone(&self.0.legacy) as _))
     }
 }

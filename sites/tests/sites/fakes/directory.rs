@@ -9,8 +9,8 @@ use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::config::connected_systems::IdentifyingAttribute;
 use passquorum_domain::directory::DomainPasswordAges;
 use passquorum_domain::directory::*;
-use passquorum_domain::policy::profile::{HeldProfile, ProfileValue};
-use passquorum_domain::policy::scope::Belonging;
+use passquorum_domain::policy::profile::{DirectoryProfile, ProfileValue};
+use passquorum_domain::policy::scope::ScopeMemberships;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::ports::*;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -32,7 +32,7 @@ pub(crate) enum Controller {
     /// Refuses the next change because the account cannot be made to change its password at logon.
     NeverDemands,
     /// Fails every call with this reason.
-    Fails(DirectoryReason),
+    Fails(DirectoryErrorKind),
 }
 
 pub(crate) struct FakeDirectory {
@@ -48,7 +48,7 @@ pub(crate) struct FakeDirectory {
     tried: Mutex<usize>,
     /// What is kept for legacy clients.
     pub(crate) legacy: Arc<Legacy>,
-    pub(crate) computers: Mutex<BTreeMap<ComputerName, Computer>>,
+    pub(crate) computers: Mutex<BTreeMap<ComputerName, ComputerAccount>>,
     /// Further attributes for the searches of operators, by account and attribute.
     pub(crate) details: Mutex<BTreeMap<(String, String), String>>,
     /// How many searches had no index.
@@ -122,14 +122,20 @@ impl FakeDirectory {
         user.profile_version += u32::from(user.profile != before);
     }
 
-    pub(super) fn error(operation: &'static str, reason: DirectoryReason, retry: Retry) -> DirectoryError {
+    pub(super) fn error(
+        operation: &'static str,
+        reason: DirectoryErrorKind,
+        retry: RetrySafety,
+    ) -> DirectoryError {
         DirectoryError { dc: "dc1.example.com".into(), operation, reason, ad_code: None, retry }
     }
 
     fn reach(&self, operation: &'static str) -> Result<(), DirectoryError> {
         match *lock(&self.controller) {
-            Controller::Down => Err(Self::error(operation, DirectoryReason::Unreachable, Retry::Safe)),
-            Controller::Fails(reason) => Err(Self::error(operation, reason, Retry::Pointless)),
+            Controller::Down => {
+                Err(Self::error(operation, DirectoryErrorKind::Unreachable, RetrySafety::Safe))
+            }
+            Controller::Fails(reason) => Err(Self::error(operation, reason, RetrySafety::Pointless)),
             _ => Ok(()),
         }
     }
@@ -138,17 +144,17 @@ impl FakeDirectory {
         &self,
         operation: &'static str,
         user: &UserRef,
-        edit: impl FnOnce(&mut FakeUser) -> Result<(), DirectoryReason>,
+        edit: impl FnOnce(&mut FakeUser) -> Result<(), DirectoryErrorKind>,
     ) -> Result<(), DirectoryError> {
         self.reach(operation)?;
-        let refused = |reason| Self::error(operation, reason, Retry::Pointless);
+        let refused = |reason| Self::error(operation, reason, RetrySafety::Pointless);
         let mut users = lock(&self.users);
-        let user = users.get_mut(&user.guid.0).ok_or_else(|| refused(DirectoryReason::NotFound))?;
+        let user = users.get_mut(&user.guid.0).ok_or_else(|| refused(DirectoryErrorKind::NotFound))?;
         let mut controller = lock(&self.controller);
         let reason = match *controller {
-            Controller::Remembers => Some(DirectoryReason::PasswordPolicy),
-            Controller::Forbids => Some(DirectoryReason::AccessDenied),
-            Controller::NeverDemands => Some(DirectoryReason::NeverDemanded),
+            Controller::Remembers => Some(DirectoryErrorKind::PasswordPolicy),
+            Controller::Forbids => Some(DirectoryErrorKind::AccessDenied),
+            Controller::NeverDemands => Some(DirectoryErrorKind::NeverDemanded),
             Controller::Up | Controller::Down | Controller::Fails(_) | Controller::Mute => None,
         };
         if let Some(reason) = reason {
@@ -158,14 +164,16 @@ impl FakeDirectory {
         edit(user).map_err(refused)?;
         lock(&self.changes).push(operation);
         match *controller {
-            Controller::Mute => Err(Self::error(operation, DirectoryReason::NoAnswer, Retry::Unknown)),
+            Controller::Mute => {
+                Err(Self::error(operation, DirectoryErrorKind::NoResponse, RetrySafety::Unknown))
+            }
             _ => Ok(()),
         }
     }
 
     fn get(&self, operation: &'static str, user: &UserRef) -> Result<FakeUser, DirectoryError> {
         self.reach(operation)?;
-        let gone = || Self::error(operation, DirectoryReason::NotFound, Retry::Pointless);
+        let gone = || Self::error(operation, DirectoryErrorKind::NotFound, RetrySafety::Pointless);
         lock(&self.users).get(&user.guid.0).cloned().ok_or_else(gone)
     }
 }
@@ -190,15 +198,18 @@ impl Directory for FakeDirectory {
         &self,
         name: &ComputerName,
         _: &[DistinguishedName],
-    ) -> Result<Option<Computer>, DirectoryError> {
+    ) -> Result<Option<ComputerAccount>, DirectoryError> {
         Ok(lock(&self.computers).get(name).cloned())
     }
 
-    async fn enrolled_computers(&self, _: &[DistinguishedName]) -> Result<Vec<Computer>, DirectoryError> {
+    async fn enrolled_computers(
+        &self,
+        _: &[DistinguishedName],
+    ) -> Result<Vec<ComputerAccount>, DirectoryError> {
         Ok(lock(&self.computers).values().cloned().collect())
     }
 
-    async fn find(&self, name: &LoginName) -> Result<Found, DirectoryError> {
+    async fn find(&self, name: &LoginName) -> Result<UserLookup, DirectoryError> {
         self.reach("find")?;
         let same = |left: &str, right: &str| left.to_lowercase() == right.to_lowercase();
         let matches = |user: &&FakeUser| match name {
@@ -220,13 +231,17 @@ impl Directory for FakeDirectory {
         let found: Vec<_> = users.values().filter(matches).collect();
         let implicit = |user: &&FakeUser| implicit_upn(&user.record.account, &user.record.dn);
         Ok(match name.owners(found, |user| user.record.upn.as_deref(), implicit).as_slice() {
-            [] => Found::Nobody,
-            [user] => Found::One(Box::new(user.record.clone())),
-            _ => Found::Several,
+            [] => UserLookup::NotFound,
+            [user] => UserLookup::One(Box::new(user.record.clone())),
+            _ => UserLookup::Ambiguous,
         })
     }
 
-    async fn find_near(&self, name: &LoginName, near: &ClientController) -> Result<Found, DirectoryError> {
+    async fn find_near(
+        &self,
+        name: &LoginName,
+        near: &ClientController,
+    ) -> Result<UserLookup, DirectoryError> {
         lock(&self.near).push(near.as_str().to_owned());
         self.find(name).await
     }
@@ -251,11 +266,11 @@ impl Directory for FakeDirectory {
         query: &PersonQuery,
         shown: &[&'static str],
         most: u32,
-    ) -> Result<Vec<Candidate>, DirectoryError> {
+    ) -> Result<Vec<UserCandidate>, DirectoryError> {
         self.reach("search")?;
-        if matches!(query, PersonQuery::Parts { .. }) {
+        if matches!(query, PersonQuery::Substrings { .. }) {
             *lock(&self.scans) += 1;
-            lock(&self.slow_by).iter().for_each(|clock| clock.forward(PersonQuery::SCAN_LIMIT));
+            lock(&self.slow_by).iter().for_each(|clock| clock.forward(PersonQuery::SCAN_TIMEOUT));
         }
         let users = lock(&self.users);
         let details = lock(&self.details);
@@ -268,7 +283,7 @@ impl Directory for FakeDirectory {
         let candidate = |record: &UserRecord| {
             let value =
                 |name: &&str| detail(&record.account, name).map_or_else(|| format!("{name}!"), str::to_owned);
-            Candidate { record: record.clone(), shown: shown.iter().map(value).collect() }
+            UserCandidate { record: record.clone(), shown: shown.iter().map(value).collect() }
         };
         Ok(users
             .values()
@@ -288,11 +303,12 @@ impl Directory for FakeDirectory {
         user: &UserRecord,
         groups: &[DistinguishedName],
         containers: &[DistinguishedName],
-    ) -> Result<Belonging, DirectoryError> {
+    ) -> Result<ScopeMemberships, DirectoryError> {
         let account = self.get("belonging", &user.user)?;
         let own = account.groups;
         let is_there = |name: &DistinguishedName| !lock(&self.lost).contains(name);
-        let mut belonging = Belonging { is_protected: account.is_protected, ..Belonging::default() };
+        let mut belonging =
+            ScopeMemberships { is_protected: account.is_protected, ..ScopeMemberships::default() };
         for group in groups {
             belonging.add(group, is_there(group).then(|| own.contains(group)));
         }
@@ -320,20 +336,22 @@ impl Directory for FakeDirectory {
         Ok(names.iter().filter(|name| lock(&self.lost).contains(name)).cloned().collect())
     }
 
-    async fn list(&self, listing: &Listing) -> Result<Box<dyn UserPages>, DirectoryError> {
+    async fn list(&self, listing: &UserFilter) -> Result<Box<dyn UserPages>, DirectoryError> {
         self.reach("list")?;
         if listing.member_of.as_ref().is_some_and(|group| lock(&self.lost).contains(group)) {
-            return Err(Self::error("list", DirectoryReason::NotFound, Retry::Pointless));
+            return Err(Self::error("list", DirectoryErrorKind::NotFound, RetrySafety::Pointless));
         }
         let is_meant = |user: &&FakeUser| {
             (listing.foreign_in.is_none() || listing.foreign_in == user.foreign_in)
                 && listing.below.as_ref().is_none_or(|below| user.record.dn.is_within(below))
                 && listing.member_of.as_ref().is_none_or(|group| user.groups.contains(group))
                 && match listing.profile {
-                    HavingProfile::OrNot => true,
-                    HavingProfile::Anywhere | HavingProfile::InPresentAttribute => user.profile.is_some(),
-                    HavingProfile::InFormerAttribute => user.has_former,
-                    HavingProfile::MadeUnderOthers(digest) => {
+                    ProfileFilter::Any => true,
+                    ProfileFilter::InEitherAttribute | ProfileFilter::InCurrentAttribute => {
+                        user.profile.is_some()
+                    }
+                    ProfileFilter::InFormerAttribute => user.has_former,
+                    ProfileFilter::DigestOtherThan(digest) => {
                         let made = user.profile.as_ref().and_then(|profile| profile.digest);
                         made.is_some_and(|made| made != digest)
                     }
@@ -401,7 +419,7 @@ impl Directory for FakeDirectory {
     ) -> Result<(), DirectoryError> {
         self.change("change password", user, |user| {
             if user.password != old.expose() {
-                return Err(DirectoryReason::WrongPassword);
+                return Err(DirectoryErrorKind::WrongPassword);
             }
             user.password = new.expose().to_owned();
             Ok(())
@@ -425,7 +443,7 @@ impl Directory for FakeDirectory {
     async fn set_must_change(&self, user: &UserRef) -> Result<(), DirectoryError> {
         self.change("must change", user, |user| {
             if !user.may_change_password {
-                return Err(DirectoryReason::CannotChange);
+                return Err(DirectoryErrorKind::CannotChange);
             }
             user.record.status.must_change_password = true;
             Ok(())
@@ -456,10 +474,10 @@ impl Directory for FakeDirectory {
         })
     }
 
-    async fn read_profile(&self, user: &UserRef) -> Result<HeldProfile, DirectoryError> {
+    async fn read_profile(&self, user: &UserRef) -> Result<DirectoryProfile, DirectoryError> {
         let user = self.get("read profile", user)?;
         if user.has_note {
-            Err(Self::error("read profile", DirectoryReason::ForeignValue, Retry::Pointless))
+            Err(Self::error("read profile", DirectoryErrorKind::ForeignValue, RetrySafety::Pointless))
         } else {
             Ok(user.held_profile())
         }
@@ -468,14 +486,14 @@ impl Directory for FakeDirectory {
     async fn write_profile(
         &self,
         user: &UserRef,
-        expected: &HeldProfile,
+        expected: &DirectoryProfile,
         new: Option<&ProfileValue>,
     ) -> Result<(), DirectoryError> {
         self.change("write profile", user, |user| {
             let held = user.held_profile();
             let moved_on = new.is_some() && held.next.version != expected.next.version;
             if held.value != expected.value || moved_on {
-                return Err(DirectoryReason::Changed);
+                return Err(DirectoryErrorKind::Changed);
             }
             user.profile = new.cloned();
             user.profile_version += 1;

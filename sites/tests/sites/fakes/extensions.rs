@@ -5,18 +5,18 @@
 use async_trait::async_trait;
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::ports::{
-    Answered, ExtensionError, Extensions, Printed, Ran, ScriptFault, ScriptInput,
+    ExtensionError, ExtensionOutcome, ExtensionRunner, ScriptError, ScriptInput, ScriptLog, ScriptOutput,
 };
 use std::sync::Mutex;
 
-type Answer = Box<dyn Fn(&ScriptInput) -> Result<Answered, ExtensionError> + Send>;
+type Answer = Box<dyn Fn(&ScriptInput) -> Result<ScriptOutput, ExtensionError> + Send>;
 
 #[derive(Default)]
 pub(crate) struct FakeExtensions {
     answer: Mutex<Option<Answer>>,
     /// The input of each run, as JSON.
     told: Mutex<Vec<String>>,
-    printed: Mutex<Printed>,
+    printed: Mutex<ScriptLog>,
 }
 
 impl FakeExtensions {
@@ -27,7 +27,7 @@ impl FakeExtensions {
 
     pub(crate) fn answer(
         &self,
-        with: impl Fn(&ScriptInput) -> Result<Answered, ExtensionError> + Send + 'static,
+        with: impl Fn(&ScriptInput) -> Result<ScriptOutput, ExtensionError> + Send + 'static,
     ) {
         *self.answer.lock().unwrap() = Some(Box::new(with));
     }
@@ -42,16 +42,16 @@ impl FakeExtensions {
         std::mem::take(&mut self.told.lock().unwrap())
     }
 
-    fn ask(&self, told: &ScriptInput) -> Ran {
+    fn ask(&self, told: &ScriptInput) -> ExtensionOutcome {
         self.told.lock().unwrap().push(serde_json::to_string(told).unwrap());
         let answer = self.answer.lock().unwrap();
-        let answer = answer.as_ref().map_or_else(|| Ok(Answered::default()), |answer| answer(told));
-        Ran { answer, printed: self.printed.lock().unwrap().clone() }
+        let answer = answer.as_ref().map_or_else(|| Ok(ScriptOutput::default()), |answer| answer(told));
+        ExtensionOutcome { answer, printed: self.printed.lock().unwrap().clone() }
     }
 }
 
 #[async_trait]
-impl Extensions for FakeExtensions {
+impl ExtensionRunner for FakeExtensions {
     async fn check(&self, script: &str) -> Result<(), ExtensionError> {
         let before = script.split(Self::SLIP).next().unwrap();
         if before.len() == script.len() {
@@ -59,10 +59,10 @@ impl Extensions for FakeExtensions {
         }
         let line = before.lines().count();
         let column = before.lines().next_back().unwrap_or("").len() + 1;
-        Err(ScriptFault { line, column, message: "a bracket too many".into() }.into())
+        Err(ScriptError { line, column, message: "a bracket too many".into() }.into())
     }
 
-    async fn script(&self, _: &str, told: &ScriptInput) -> Ran {
+    async fn script(&self, _: &str, told: &ScriptInput) -> ExtensionOutcome {
         self.ask(told)
     }
 
@@ -70,9 +70,9 @@ impl Extensions for FakeExtensions {
         name.as_str() == Self::COMMAND
     }
 
-    async fn command(&self, name: &Identifier, told: &ScriptInput) -> Ran {
+    async fn command(&self, name: &Identifier, told: &ScriptInput) -> ExtensionOutcome {
         if !self.allows(name) {
-            return Ran::from(Err(ExtensionError::NotAllowed(name.clone())));
+            return ExtensionOutcome::from(Err(ExtensionError::NotAllowed(name.clone())));
         }
         self.ask(told)
     }

@@ -2,7 +2,9 @@
 
 use super::{FakeConsensus, FakeVault};
 use async_trait::async_trait;
-use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Offset, Selection};
+use passquorum_domain::ports::history::{
+    CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
+};
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
@@ -14,8 +16,8 @@ use std::sync::{Arc, Mutex};
 pub(crate) struct FakeHistory {
     consensus: Arc<FakeConsensus>,
     vault: Arc<FakeVault>,
-    users: Mutex<BTreeMap<KeyedHash, CountedUser>>,
-    pub(crate) older: Mutex<Vec<Entry>>,
+    users: Mutex<BTreeMap<KeyedHash, CensusUser>>,
+    pub(crate) older: Mutex<Vec<HistoryEntry>>,
     pub(crate) is_down: AtomicBool,
 }
 
@@ -37,16 +39,16 @@ impl FakeHistory {
 impl History for FakeHistory {
     async fn read(
         &self,
-        selection: &Selection,
-        before: Option<Offset>,
+        selection: &HistoryFilter,
+        before: Option<HistoryOffset>,
         most: usize,
-    ) -> Result<Vec<(Offset, Entry)>, HistoryError> {
+    ) -> Result<Vec<(HistoryOffset, HistoryEntry)>, HistoryError> {
         self.reach()?;
         let state = self.consensus.state();
         let older = self.older.lock().unwrap();
         let window: Vec<_> =
             state.audit().map(|record| audit_text::entry(&*self.vault, &state.flat(record))).collect();
-        let is_meant = |entry: &Entry| {
+        let is_meant = |entry: &HistoryEntry| {
             let is_theirs = |person| {
                 entry.subject == Some(person)
                     || [Actor::User(person), Actor::Helpdesk(person), Actor::Administrator(person)]
@@ -57,21 +59,21 @@ impl History for FakeHistory {
                 && selection.person.is_none_or(is_theirs)
         };
         let at = |place: usize| older.get(place).unwrap_or_else(|| &window[place - older.len()]);
-        let end = before.map_or(older.len() + window.len(), |Offset(place)| place as usize);
+        let end = before.map_or(older.len() + window.len(), |HistoryOffset(place)| place as usize);
         let meant = (0..end).rev().filter(|place| is_meant(at(*place)));
-        Ok(meant.take(most).map(|place| (Offset(place as u64), at(place).clone())).collect())
+        Ok(meant.take(most).map(|place| (HistoryOffset(place as u64), at(place).clone())).collect())
     }
 
-    async fn keep_users(&self, users: Vec<CountedUser>) -> Result<(), HistoryError> {
+    async fn keep_users(&self, users: Vec<CensusUser>) -> Result<(), HistoryError> {
         self.reach()
             .map(|()| self.users.lock().unwrap().extend(users.into_iter().map(|user| (user.subject, user))))
     }
 
-    async fn users(&self) -> Result<Vec<CountedUser>, HistoryError> {
+    async fn users(&self) -> Result<Vec<CensusUser>, HistoryError> {
         self.reach().map(|()| self.users.lock().unwrap().values().cloned().collect())
     }
 
-    async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>, HistoryError> {
+    async fn user(&self, subject: KeyedHash) -> Result<Option<CensusUser>, HistoryError> {
         self.reach().map(|()| self.users.lock().unwrap().get(&subject).cloned())
     }
 

@@ -9,7 +9,7 @@ use passquorum_domain::authentication::secret::Password;
 use passquorum_domain::ports::*;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::KeyedHash;
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::{Span, Timestamp};
 use sha2::Sha256;
 use std::sync::Mutex;
@@ -21,13 +21,13 @@ use zeroize::Zeroizing;
 pub(crate) struct FakeVault(pub(super) AtomicU64);
 
 impl FakeVault {
-    fn bound(purpose: Purpose, context: &[u8]) -> Vec<u8> {
+    fn bound(purpose: KeyPurpose, context: &[u8]) -> Vec<u8> {
         [format!("{purpose:?}|").as_bytes(), context].concat()
     }
 }
 
 impl Vault for FakeVault {
-    fn seal(&self, purpose: Purpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError> {
+    fn seal(&self, purpose: KeyPurpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError> {
         let mut nonce = [0; 12];
         nonce[..8].copy_from_slice(&self.0.fetch_add(1, Ordering::Relaxed).to_be_bytes());
         let payload = Payload { msg: clear, aad: &Self::bound(purpose, context) };
@@ -38,7 +38,7 @@ impl Vault for FakeVault {
 
     fn open(
         &self,
-        purpose: Purpose,
+        purpose: KeyPurpose,
         context: &[u8],
         sealed: &Sealed,
     ) -> Result<Zeroizing<Vec<u8>>, VaultError> {
@@ -49,7 +49,7 @@ impl Vault for FakeVault {
         clear.map(Zeroizing::new).map_err(|_| VaultError::DoesNotOpen)
     }
 
-    fn keyed_hash(&self, purpose: Purpose, data: &[u8]) -> Result<KeyedHash, VaultError> {
+    fn keyed_hash(&self, purpose: KeyPurpose, data: &[u8]) -> Result<KeyedHash, VaultError> {
         let mut mac = <Hmac<Sha256> as Mac>::new_from_slice(&[9; 32]).unwrap();
         mac.update(&Self::bound(purpose, data));
         Ok(KeyedHash(mac.finalize().into_bytes().into()))
@@ -60,15 +60,15 @@ impl Vault for FakeVault {
 pub(super) struct NoVault;
 
 impl Vault for NoVault {
-    fn seal(&self, _: Purpose, _: &[u8], _: &[u8]) -> Result<Sealed, VaultError> {
+    fn seal(&self, _: KeyPurpose, _: &[u8], _: &[u8]) -> Result<Sealed, VaultError> {
         Err(VaultError::NoKey)
     }
 
-    fn open(&self, _: Purpose, _: &[u8], _: &Sealed) -> Result<Zeroizing<Vec<u8>>, VaultError> {
+    fn open(&self, _: KeyPurpose, _: &[u8], _: &Sealed) -> Result<Zeroizing<Vec<u8>>, VaultError> {
         Err(VaultError::NoKey)
     }
 
-    fn keyed_hash(&self, _: Purpose, _: &[u8]) -> Result<KeyedHash, VaultError> {
+    fn keyed_hash(&self, _: KeyPurpose, _: &[u8]) -> Result<KeyedHash, VaultError> {
         Err(VaultError::NoKey)
     }
 }

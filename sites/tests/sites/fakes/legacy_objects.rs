@@ -5,7 +5,7 @@
 use super::{FakeDirectory, lock};
 use async_trait::async_trait;
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::ports::connection_point::{FoundPoint, Point};
+use passquorum_domain::ports::connection_point::{ConnectionPoint, ExistingPoint};
 use passquorum_domain::ports::*;
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::time::Timestamp;
@@ -14,14 +14,14 @@ use std::sync::Mutex;
 /// Service connection points, and the container that the realm is mirrored in.
 #[derive(Default)]
 pub(crate) struct Legacy {
-    pub(crate) points: Mutex<Vec<FoundPoint>>,
-    pub(crate) held: Mutex<Option<Held>>,
+    pub(crate) points: Mutex<Vec<ExistingPoint>>,
+    pub(crate) held: Mutex<Option<ContainerContent>>,
     pub(crate) is_mirrored: Mutex<bool>,
 }
 
 impl Legacy {
     fn not_theirs() -> DirectoryError {
-        FakeDirectory::error("write", DirectoryReason::Refused, Retry::Pointless)
+        FakeDirectory::error("write", DirectoryErrorKind::Refused, RetrySafety::Pointless)
     }
 
     /// Puts a point there, with these keywords.
@@ -30,7 +30,7 @@ impl Legacy {
             DistinguishedName::parse(&format!("CN={name},CN=One Identity,CN=System,DC=example")).unwrap();
         let name = name.to_owned();
         let bindings = Vec::new();
-        let point = FoundPoint { dn: dn.clone(), name, keywords, bindings, token: None, fence: None };
+        let point = ExistingPoint { dn: dn.clone(), name, keywords, bindings, token: None, fence: None };
         lock(&self.points).push(point);
         dn
     }
@@ -38,18 +38,18 @@ impl Legacy {
 
 #[async_trait]
 impl ConnectionPoints for Legacy {
-    async fn mark(&self) -> Result<Mark, PointsError> {
-        Ok(Mark(0))
+    async fn mark(&self) -> Result<ChangeMarker, PointsError> {
+        Ok(ChangeMarker(0))
     }
 
-    async fn list(&self) -> Result<Vec<FoundPoint>, PointsError> {
+    async fn list(&self) -> Result<Vec<ExistingPoint>, PointsError> {
         Ok(lock(&self.points).clone())
     }
 
     async fn publish(
         &self,
-        _: Option<&FoundPoint>,
-        _: &Point,
+        _: Option<&ExistingPoint>,
+        _: &ConnectionPoint,
         _: Timestamp,
         _: Fence,
     ) -> Result<(), PointsError> {
@@ -57,15 +57,15 @@ impl ConnectionPoints for Legacy {
         Err(Self::not_theirs().into())
     }
 
-    async fn remove(&self, point: &FoundPoint) -> Result<(), PointsError> {
+    async fn remove(&self, point: &ExistingPoint) -> Result<(), PointsError> {
         lock(&self.points).retain(|held| held != point);
         Ok(())
     }
 }
 
 #[async_trait]
-impl Container for Legacy {
-    async fn read(&self) -> Result<Option<Held>, ContainerError> {
+impl StorageContainer for Legacy {
+    async fn read(&self) -> Result<Option<ContainerContent>, ContainerError> {
         Ok(lock(&self.held).clone())
     }
 

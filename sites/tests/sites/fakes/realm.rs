@@ -8,7 +8,7 @@ use passquorum_domain::config::*;
 use passquorum_domain::directory::*;
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::password_rules::{ComplexityRule, LengthRule, PasswordRule};
-use passquorum_domain::policy::qa::{QaPolicy, Question, QuestionKind};
+use passquorum_domain::policy::qa::{QaPolicy, QuestionKind, SecurityQuestion};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::policy::workflow::Workflow;
 use passquorum_domain::types::ids::{QuestionId, WorkflowId};
@@ -78,7 +78,8 @@ pub(crate) fn config() -> RealmConfig {
 }
 
 pub(crate) fn policy() -> ManagementPolicy {
-    let question = |number, kind, text: &str| Question::new(QuestionId(Uuid::from_u128(number)), kind, text);
+    let question =
+        |number, kind, text: &str| SecurityQuestion::new(QuestionId(Uuid::from_u128(number)), kind, text);
     let mut number = 100_u128;
     ManagementPolicy {
         id: POLICY,
@@ -110,7 +111,7 @@ pub(crate) fn policy() -> ManagementPolicy {
             duration: Span::minutes(15),
             reset_after: Span::minutes(15),
         },
-        notices: passquorum_domain::mail::Notices::default(),
+        notices: passquorum_domain::email::NoticeRecipients::default(),
         helpdesk: passquorum_domain::policy::helpdesk::HelpdeskPolicy::default(),
         enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
         methods: None,

@@ -2,27 +2,27 @@
 
 use super::lock;
 use async_trait::async_trait;
-use passquorum_domain::ports::{Datagrams, HttpRequest, HttpResponse, ServiceError, Services};
+use passquorum_domain::ports::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
 use std::sync::{Arc, Mutex};
 
 /// The test's services, once it has set them.
 #[derive(Default)]
-pub(crate) struct FakeServices(pub(crate) Mutex<Option<Arc<dyn Services>>>);
+pub(crate) struct FakeServices(pub(crate) Mutex<Option<Arc<dyn ExternalServices>>>);
 
 impl FakeServices {
-    fn played(&self) -> Result<Arc<dyn Services>, ServiceError> {
+    fn played(&self) -> Result<Arc<dyn ExternalServices>, ServiceError> {
         lock(&self.0).clone().ok_or_else(|| ServiceError::Unreachable("the test plays no service".into()))
     }
 }
 
 #[async_trait]
-impl Services for FakeServices {
+impl ExternalServices for FakeServices {
     async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         self.played()?.http(request).await
     }
 
-    async fn udp(&self, server: &HostPort) -> Result<Box<dyn Datagrams>, ServiceError> {
+    async fn udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
         self.played()?.udp(server).await
     }
 }

@@ -3,7 +3,7 @@
 use async_trait::async_trait;
 use passquorum_domain::ports::*;
 use passquorum_domain::state::audit::Actor;
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::outcome::Rejection;
 use passquorum_domain::state::token::ApiScope;
 use passquorum_domain::types::address::HostPort;
@@ -17,15 +17,15 @@ use uuid::Uuid;
 pub(super) struct Verbs;
 
 #[async_trait]
-impl Membership for Verbs {
+impl MembershipAdmin for Verbs {
     async fn promote(&self, node: NodeId, _: Actor) -> Result<(), MembershipError> {
         if node == NodeId(2) { Ok(()) } else { Err(MembershipError::NoSuchNode(node)) }
     }
 
-    async fn remove(&self, node: NodeId, removal: Removal, _: Actor) -> Result<(), MembershipError> {
+    async fn remove(&self, node: NodeId, removal: RemovalMode, _: Actor) -> Result<(), MembershipError> {
         match (node, removal) {
-            (NodeId(2), _) | (NodeId(3), Removal::Forced) => Ok(()),
-            (NodeId(3), Removal::Careful) => Err(MembershipError::NoSpare("no spare voter".into())),
+            (NodeId(2), _) | (NodeId(3), RemovalMode::Forced) => Ok(()),
+            (NodeId(3), RemovalMode::Safe) => Err(MembershipError::NoSpare("no spare voter".into())),
             _ => Err(MembershipError::QuorumAtRisk("the last voter".into())),
         }
     }
@@ -41,31 +41,31 @@ impl Membership for Verbs {
 
 #[async_trait]
 impl KeyAdmin for Verbs {
-    async fn renew_certificate(&self, _: Actor) -> Result<Timestamp, KeyCareError> {
+    async fn renew_certificate(&self, _: Actor) -> Result<Timestamp, KeyAdminError> {
         Ok(Timestamp(7))
     }
 
-    async fn rotate(&self, _: Actor) -> Result<u32, KeyCareError> {
+    async fn rotate(&self, _: Actor) -> Result<u32, KeyAdminError> {
         Ok(2)
     }
 
-    async fn retire(&self, generation: u32, _: Actor) -> Result<(), KeyCareError> {
+    async fn retire(&self, generation: u32, _: Actor) -> Result<(), KeyAdminError> {
         if generation == 1 { Ok(()) } else { Err(Rejection::NotFound.into()) }
     }
 }
 
 /// Node 2 runs the earlier release.
 #[async_trait]
-impl Upgrades for Verbs {
+impl UpgradeAdmin for Verbs {
     async fn upgrade_status(&self) -> Result<UpgradeStatus, MembershipError> {
         let node = |number, supports| NodeSupport {
             node: NodeId(number),
             name: format!("node-{number}"),
-            role: Role::Voter,
+            role: NodeRole::Voter,
             supports,
         };
-        let own = Support::Known { level: FeatureLevel::CURRENT, version: "1.2.3".into() };
-        let nodes = vec![node(1, own), node(2, Support::Silent)];
+        let own = LevelSupport::Known { level: FeatureLevel::CURRENT, version: "1.2.3".into() };
+        let nodes = vec![node(1, own), node(2, LevelSupport::Silent)];
         Ok(UpgradeStatus { level: FeatureLevel::SIXTH, supported: FeatureLevel::CURRENT, nodes })
     }
 
@@ -75,7 +75,7 @@ impl Upgrades for Verbs {
 }
 
 #[async_trait]
-impl Admission for Verbs {
+impl NodeAdmission for Verbs {
     async fn admit(&self, request: JoinRequest, supports: FeatureLevel) -> Result<JoinGrant, AdmissionError> {
         if request.token == "late" && supports < FeatureLevel::CURRENT {
             return Err(AdmissionError::ProgramTooOld { level: FeatureLevel::CURRENT, supports });
@@ -86,13 +86,13 @@ impl Admission for Verbs {
         Ok(JoinGrant {
             realm: RealmId(Uuid::nil()),
             node: NodeId(2),
-            role: Role::Voter,
+            role: NodeRole::Voter,
             certificate: "certificate".into(),
             authority: "authority".into(),
         })
     }
 
-    async fn create_join_token(&self, _: Actor, _: Role, _: Span) -> Result<String, AdmissionError> {
+    async fn create_join_token(&self, _: Actor, _: NodeRole, _: Span) -> Result<String, AdmissionError> {
         Ok("pq1.x".into())
     }
 
@@ -121,12 +121,12 @@ impl Admission for Verbs {
 
 /// The recipient `good` gets a backup in two pieces. For `breaks` it fails after the first.
 #[async_trait]
-impl Backups for Verbs {
+impl BackupService for Verbs {
     async fn begin(&self, _: Actor, recipient: &str) -> Result<Box<dyn BackupFile>, BackupError> {
         let pieces = match recipient {
             "good" => vec![Ok(b"be".to_vec()), Ok(b"gun".to_vec())],
-            "breaks" => vec![Ok(b"be".to_vec()), Err(BackupError::Broken("planted".into()))],
-            "busy" => return Err(BackupError::NotNow("another backup is being made")),
+            "breaks" => vec![Ok(b"be".to_vec()), Err(BackupError::Interrupted("planted".into()))],
+            "busy" => return Err(BackupError::Unavailable("another backup is being made")),
             _ => return Err(BackupError::BadRecipient("no recipient".into())),
         };
         Ok(Box::new(Pieces(pieces.into_iter())))

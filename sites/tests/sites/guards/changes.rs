@@ -5,7 +5,7 @@ use crate::notify::{letters, with_mail};
 use crate::roles::give;
 use crate::services::{NUMBER, play, proof};
 use passquorum_domain::config::admin_role::AdminRole;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 
 const BY_PASSCODE: Activity = Activity::AuthenticateWithPasscode(PasscodeAuthentication {});
 
@@ -41,7 +41,7 @@ async fn a_number_in_the_directory_counts_where_the_policy_accepts_it_and_a_pass
 #[tokio::test]
 async fn a_delegated_policy_changes_nothing_that_proves_a_member_of_staff() {
     let world = realm();
-    with_mail(&world, Notices { user: false, administrators: false });
+    with_mail(&world, NoticeRecipients { user: false, administrators: false });
     add_answers(&world, "root").await;
     give(&world, "olga", AdminRole::PolicyAdministrator([POLICY].into()));
     let profile = world.directory.user("root").profile;
@@ -66,7 +66,7 @@ async fn a_delegated_policy_changes_nothing_that_proves_a_member_of_staff() {
 #[tokio::test]
 async fn answers_and_private_address_change_only_after_the_users_factor() {
     let world = realm();
-    with_mail(&world, Notices { user: false, administrators: false });
+    with_mail(&world, NoticeRecipients { user: false, administrators: false });
     let key = add_app(&world, &mut open(&world, "register", "alice").await.0, 0).await;
     let address = Activity::RegisterPrivateAddress(RegisterPrivateAddress::default());
     world.set_steps(vec![by_password(), address]);
@@ -89,8 +89,8 @@ async fn where_a_passkey_is_demanded_a_code_confirms_no_change() {
     let device = add_passkey(&mut alice, 1).await;
     says(&open(&world, "register", "alice").await.1, "name=\"confirm-app\"");
     let offered = [Factor::App, Factor::Passkey].map(AuthenticationMethod::Factor).into();
-    let needs = Requirement { strong: 1, phishing_resistant: true, ..Requirement::any(1) };
-    let privileged = Some(Privileged { groups: vec![group("Staff")], needs });
+    let needs = ProofRequirement { strong: 1, phishing_resistant: true, ..ProofRequirement::any(1) };
+    let privileged = Some(PrivilegedRequirement { groups: vec![group("Staff")], needs });
     let choice = AuthenticationMethods { privileged, ..AuthenticationMethods::any_of(offered) };
     world.set_steps(vec![Activity::AuthenticationMethods(choice), reset()]);
     set_steps(&world, WorkflowKind::Register, vec![by_password(), proof("app"), methods()]);
@@ -118,8 +118,8 @@ async fn voided_recovery_codes_do_not_let_the_password_register_again() {
 #[tokio::test]
 async fn a_passcode_drops_the_private_address_whatever_the_user_registers_then() {
     let world = realm();
-    with_mail(&world, Notices { user: false, administrators: false });
-    let offered = [Registrable::App, Registrable::PrivateAddress].into();
+    with_mail(&world, NoticeRecipients { user: false, administrators: false });
+    let offered = [RegistrableMethod::App, RegistrableMethod::PrivateAddress].into();
     let methods =
         Activity::RegisterMethods(RegisterMethods { offered, least: 0, ..RegisterMethods::usual() });
     set_steps(&world, WorkflowKind::Register, vec![by_password(), methods.clone()]);

@@ -5,7 +5,7 @@ use super::*;
 use crate::roles::OTHER;
 use passquorum_domain::config::{DirectoryEndpoint, LdapsSettings};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::policy::preset::Preset;
+use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::types::sealed::Sealed;
 use passquorum_sites_engine::configuration::notices;
 use passquorum_sites_engine::users::matches_of;
@@ -42,7 +42,7 @@ async fn a_missing_admin_group_stops_a_delegated_policy() {
 async fn an_unknown_standing_raises_requirements_only_after_a_delegated_policy() {
     let world = realm();
     let mut later = ManagementPolicy { id: OTHER, name: "Rest".into(), ..config(&world).policies.remove(0) };
-    Preset::Standard.apply(&mut later, true);
+    PolicyPreset::Standard.apply(&mut later, true);
     let methods = later.method_choice().unwrap();
     world.consensus.configure(ConfigChange::PutPolicy(Box::new(later)));
     lose(&world, "PQ Admins");

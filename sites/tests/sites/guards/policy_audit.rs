@@ -8,22 +8,22 @@ use passquorum_domain::config::admin_role::{AdminRole, AdministratorGroup};
 use passquorum_domain::config::factors::{ClaimedGroup, StaffRole};
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_domain::mail::Notices;
-use passquorum_domain::planted::{self, Plant};
+use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
 use passquorum_domain::policy::methods::MethodList;
-use passquorum_domain::policy::preset::Preset;
+use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::policy::workflow::{Activity, Factor, Workflow, WorkflowKind};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc::Date;
-use passquorum_sites_engine::configuration::consequences;
-use passquorum_sites_engine::configuration::ways_in::{
-    AccountKind, Asset, PolicyAudit, WayAnalysis, WayIn, review,
+use passquorum_sites_engine::configuration::attack_paths::{
+    AccountKind, AttackAsset, AttackPath, AttackPathAnalysis, PolicyAudit, review,
 };
+use passquorum_sites_engine::configuration::consequences;
 use serde_json::{from_value, json};
 use uuid::Uuid;
 
@@ -36,9 +36,9 @@ const SALES: PolicyId = PolicyId(Uuid::from_u128(0xb1));
 const MOVED: &str = "move from the policy Everyone to Sales gets weaker. For users with a factor, an attacker needs only the answers";
 
 /// One policy, Everyone, for the OU People.
-fn config_with(preset: Preset) -> RealmConfig {
+fn config_with(preset: PolicyPreset) -> RealmConfig {
     let world = realm();
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     let mut config = RealmConfig::clone(world.consensus.state().config().unwrap());
     preset.apply(&mut config.policies[0], true);
     config.policies[0].scope = scope("OU=People");
@@ -50,7 +50,7 @@ fn scope(ou: &str) -> Vec<UserScope> {
     vec![UserScope { allowed_ous: vec![ou], ..UserScope::of(CONNECTION) }]
 }
 
-fn sales(preset: Preset) -> ManagementPolicy {
+fn sales(preset: PolicyPreset) -> ManagementPolicy {
     let policy = config_with(preset).policies.remove(0);
     ManagementPolicy { id: SALES, name: "Sales".into(), scope: scope("OU=Sales,OU=People"), ..policy }
 }
@@ -90,20 +90,20 @@ fn add_namesakes(config: &mut RealmConfig) {
     let target = json!({ "ldap": { "connection": CONNECTION, "excluded_groups": [] } });
     let system = json!({ "name": "corp", "label": "Corp", "target": target });
     config.general.passwords.connected_systems = vec![from_value(system).unwrap()];
-    let mut source = sales(Preset::Classic);
+    let mut source = sales(PolicyPreset::Classic);
     source.scope[0].connection = SECOND;
     source.connected_systems = from_value(json!(["corp"])).unwrap();
     config.policies.push(source);
 }
 
 fn audit(config: &RealmConfig, id: PolicyId) -> PolicyAudit {
-    WayAnalysis::new(config, FeatureLevel::CURRENT, NOW).audit(config.policy(id).unwrap())
+    AttackPathAnalysis::new(config, FeatureLevel::CURRENT, NOW).audit(config.policy(id).unwrap())
 }
 
 /// The way into an account of Everyone that needs only this asset.
-fn way_with(config: &RealmConfig, account: AccountKind, asset: Asset) -> Option<WayIn> {
-    let ways =
-        WayAnalysis::new(config, FeatureLevel::CURRENT, NOW).ways(config.policy(POLICY).unwrap(), account);
+fn way_with(config: &RealmConfig, account: AccountKind, asset: AttackAsset) -> Option<AttackPath> {
+    let ways = AttackPathAnalysis::new(config, FeatureLevel::CURRENT, NOW)
+        .ways(config.policy(POLICY).unwrap(), account);
     ways.into_iter().find(|way| way.needs.iter().eq([&asset]))
 }
 
@@ -122,56 +122,56 @@ fn assert_contains(text: &str, expected: &str) {
 
 #[test]
 fn a_workflows_own_notices_allow_its_reset() {
-    let mut config = config_with(Preset::Classic);
+    let mut config = config_with(PolicyPreset::Classic);
     config.policies[0].safeguards.require_notification = true;
     config.policies[0].notices.user = false;
-    assert!(way_with(&config, USER, Asset::Answers).is_none());
-    forgot(&mut config).notices = Some(Notices { user: true, administrators: false });
-    assert!(way_with(&config, USER, Asset::Answers).unwrap().weak);
+    assert!(way_with(&config, USER, AttackAsset::Answers).is_none());
+    forgot(&mut config).notices = Some(NoticeRecipients { user: true, administrators: false });
+    assert!(way_with(&config, USER, AttackAsset::Answers).unwrap().weak);
 }
 
 #[test]
 fn staff_may_lack_the_attribute_of_an_outside_factor() {
-    let standard = config_with(Preset::Standard);
+    let standard = config_with(PolicyPreset::Standard);
     let by_name = edited(&standard, |config| add_issuer(config, "sAMAccountName"));
-    assert!(way_with(&by_name, NEW_STAFF, Asset::Password).is_none());
+    assert!(way_with(&by_name, NEW_STAFF, AttackAsset::Password).is_none());
     let by_id = edited(&standard, |config| add_issuer(config, "employeeID"));
-    assert!(way_with(&by_id, NEW_STAFF, Asset::Password).unwrap().weak);
-    planted::set(Some(Plant::AssumeOutsideFactors));
-    let with_bug = way_with(&by_id, NEW_STAFF, Asset::Password);
+    assert!(way_with(&by_id, NEW_STAFF, AttackAsset::Password).unwrap().weak);
+    planted::set(Some(PlantedBug::AssumeOutsideFactors));
+    let with_bug = way_with(&by_id, NEW_STAFF, AttackAsset::Password);
     planted::set(None);
     assert!(with_bug.is_none());
 }
 
 #[test]
 fn a_namesakes_answers_open_a_connected_account() {
-    let strict = config_with(Preset::Strict);
+    let strict = config_with(PolicyPreset::Strict);
     let connected = edited(&strict, add_namesakes);
-    let way = way_with(&connected, USER, Asset::Answers).unwrap();
+    let way = way_with(&connected, USER, AttackAsset::Answers).unwrap();
     assert_eq!((way.through.as_deref(), way.weak), (Some("Sales"), true));
-    assert!(way_with(&connected, STAFF, Asset::Answers).is_none());
+    assert!(way_with(&connected, STAFF, AttackAsset::Answers).is_none());
     assert_contains(&warnings(&strict, &connected), "of a namesake in the policy Sales");
 }
 
 #[test]
 fn answers_remain_for_users_who_lack_the_listed_outside_factor() {
-    let mut config = config_with(Preset::Standard);
+    let mut config = config_with(PolicyPreset::Standard);
     let radius =
         json!({ "label": "Token", "user_attribute": "employeeID", "nas_identifier": "pq", "servers": [] });
     config.general.factors.radius = from_value(radius).unwrap();
     list(&mut config).offered = from_value(json!(["app", "radius"])).unwrap();
     list(&mut config).questions_until = Some(Date::of(NOW.plus(Span::days(9))));
-    assert!(way_with(&config, NEW_USER, Asset::Answers).is_some());
-    assert!(way_with(&config, USER, Asset::Answers).is_none());
+    assert!(way_with(&config, NEW_USER, AttackAsset::Answers).is_some());
+    assert!(way_with(&config, USER, AttackAsset::Answers).is_none());
 }
 
 #[test]
 fn removed_methods_reopen_registration_only_below_level_9() {
-    let mut config = config_with(Preset::Standard);
+    let mut config = config_with(PolicyPreset::Standard);
     config.policies[0].helpdesk.tasks = [HelpdeskTask::RemoveMethod].into();
     let is_open = |level| {
-        let ways = WayAnalysis::new(&config, level, NOW).ways(&config.policies[0], USER);
-        ways.iter().any(|way| way.needs.iter().eq(&[Asset::Password, Asset::Operator]))
+        let ways = AttackPathAnalysis::new(&config, level, NOW).ways(&config.policies[0], USER);
+        ways.iter().any(|way| way.needs.iter().eq(&[AttackAsset::Password, AttackAsset::Operator]))
     };
     assert!(is_open(FeatureLevel::EIGHTH));
     assert!(!is_open(FeatureLevel::NINTH));
@@ -179,28 +179,28 @@ fn removed_methods_reopen_registration_only_below_level_9() {
 
 #[test]
 fn a_policy_administrator_reaches_users_but_not_staff() {
-    let standard = config_with(Preset::Standard);
-    assert!(way_with(&standard, USER, Asset::PolicyAdministrator).is_none());
+    let standard = config_with(PolicyPreset::Standard);
+    assert!(way_with(&standard, USER, AttackAsset::PolicyAdministrator).is_none());
     let delegated = edited(&standard, delegate);
-    assert!(way_with(&delegated, USER, Asset::PolicyAdministrator).is_some());
+    assert!(way_with(&delegated, USER, AttackAsset::PolicyAdministrator).is_some());
     assert!(!serves_staff(&delegated, POLICY));
     assert_contains(&warnings(&standard, &delegated), "needs only one policy administrator");
 }
 
 #[test]
 fn staff_fall_through_only_to_a_policy_that_requires_a_factor() {
-    for preset in [Preset::Classic, Preset::Standard] {
-        let mut config = config_with(Preset::Standard);
+    for preset in [PolicyPreset::Classic, PolicyPreset::Standard] {
+        let mut config = config_with(PolicyPreset::Standard);
         config.policies.push(sales(preset));
         assert!(!serves_staff(&config, SALES));
         delegate(&mut config);
-        assert_eq!(serves_staff(&config, SALES), preset == Preset::Standard);
+        assert_eq!(serves_staff(&config, SALES), preset == PolicyPreset::Standard);
     }
 }
 
 #[test]
 fn a_denied_group_does_not_keep_out_staff_by_claim() {
-    let mut config = config_with(Preset::Standard);
+    let mut config = config_with(PolicyPreset::Standard);
     let admins = group("PQ Admins").group;
     config.policies[0].scope[0].denied_groups = vec![admins.clone(), group("PQ Helpdesk").group];
     assert!(!serves_staff(&config, POLICY));
@@ -219,7 +219,7 @@ fn a_denied_group_does_not_keep_out_staff_by_claim() {
 
 #[test]
 fn a_script_turns_no_way_into_unknown() {
-    let mut config = config_with(Preset::Standard);
+    let mut config = config_with(PolicyPreset::Standard);
     let staff = &mut config.general.factors.staff;
     staff.second_factor_roles = StaffRole::ALL.into();
     staff.second_factors = vec![Factor::App];
@@ -231,7 +231,7 @@ fn a_script_turns_no_way_into_unknown() {
 
 #[test]
 fn a_script_of_a_namesakes_policy_is_unknown() {
-    let mut config = edited(&config_with(Preset::Strict), add_namesakes);
+    let mut config = edited(&config_with(PolicyPreset::Strict), add_namesakes);
     assert!(!audit(&config, POLICY).has_unknown());
     config.policies[1].workflows[0].activities = vec![by_questions(), Activity::Custom(Box::default())];
     assert!(audit(&config, POLICY).has_unknown());
@@ -239,8 +239,8 @@ fn a_script_of_a_namesakes_policy_is_unknown() {
 
 #[test]
 fn the_review_warns_of_each_move_to_a_weaker_policy() {
-    let alone = config_with(Preset::Standard);
-    let behind = edited(&alone, |config| config.policies.push(sales(Preset::Classic)));
+    let alone = config_with(PolicyPreset::Standard);
+    let behind = edited(&alone, |config| config.policies.push(sales(PolicyPreset::Classic)));
     let ahead = edited(&behind, |config| config.policies.reverse());
     let removed = edited(&behind, |config| config.policies.retain(|policy| policy.id == SALES));
     let narrowed =
@@ -253,8 +253,8 @@ fn the_review_warns_of_each_move_to_a_weaker_policy() {
 
 #[test]
 fn the_review_ignores_moves_that_no_user_can_make() {
-    let alone = config_with(Preset::Standard);
-    let behind = edited(&alone, |config| config.policies.push(sales(Preset::Classic)));
+    let alone = config_with(PolicyPreset::Standard);
+    let behind = edited(&alone, |config| config.policies.push(sales(PolicyPreset::Classic)));
     let ahead = edited(&behind, |config| config.policies.reverse());
     assert_eq!(warnings(&alone, &behind), "");
     assert_eq!(warnings(&ahead, &ahead), "");
@@ -264,7 +264,7 @@ fn the_review_ignores_moves_that_no_user_can_make() {
 
 #[test]
 fn the_review_warns_when_privileged_users_lose_a_safeguard() {
-    let standard = config_with(Preset::Standard);
+    let standard = config_with(PolicyPreset::Standard);
     let open = edited(&standard, |config| config.policies[0].safeguards.exclude_protected = false);
     assert_contains(&warnings(&standard, &open), "For protected accounts without a factor");
     let stricter =
@@ -274,8 +274,8 @@ fn the_review_warns_when_privileged_users_lose_a_safeguard() {
 
 #[tokio::test]
 async fn the_review_names_the_shorter_passwords_of_moved_users() {
-    let strict = config_with(Preset::Strict);
-    let next = edited(&strict, |config| config.policies.insert(0, sales(Preset::Standard)));
+    let strict = config_with(PolicyPreset::Strict);
+    let next = edited(&strict, |config| config.policies.insert(0, sales(PolicyPreset::Standard)));
     let sentences = consequences::of(&realm().ports(), &strict, &next).await;
     assert_contains(&sentences.concat(), "from the policy Everyone to Sales falls from 15 to 12");
 }

@@ -7,15 +7,15 @@ use crate::roles::{OTHER, give};
 use crate::staff::administrator;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::admin_role::AdminRole;
-use passquorum_domain::config::factors::Issuer;
+use passquorum_domain::config::factors::OidcIssuer;
 use passquorum_domain::directory::{DistinguishedName, LoginName};
-use passquorum_domain::policy::preset::Preset;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::policy::preset::PolicyPreset;
+use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::projections::findings::Severity;
 use passquorum_domain::state::audit::Site;
-use passquorum_sites_engine::configuration::{notices, saving};
-use passquorum_sites_engine::profiles::{explained, user_count};
-use passquorum_sites_engine::staff::sign_in::{Identified, admit};
+use passquorum_sites_engine::configuration::{notices, save_warnings};
+use passquorum_sites_engine::profiles::{explanation, user_count};
+use passquorum_sites_engine::staff::sign_in::{IdentifiedUser, admit};
 use passquorum_sites_engine::users::{self, UserMatch};
 use passquorum_sites_engine::visitor::session::SignInMethod;
 use serde_json::{Value, json};
@@ -32,7 +32,7 @@ pub(super) fn delegate(world: &World) {
 }
 
 pub(super) async fn explain(world: &World, account: &str) -> Value {
-    json!(explained::explain(&world.ports(), &LoginName::parse(account).unwrap()).await.unwrap())
+    json!(explanation::explain(&world.ports(), &LoginName::parse(account).unwrap()).await.unwrap())
 }
 
 pub(super) async fn reset_as_operator(world: &World) -> Page {
@@ -46,7 +46,7 @@ async fn claim(world: &World, site: Site, name: &str) -> bool {
     let found = users::find(&ports, &config, &LoginName::parse("alice").unwrap()).await.unwrap();
     let UserMatch::One(matches) = found else { unreachable!() };
     let way = SignInMethod::Issuer("corp".parse().unwrap());
-    let identified = Identified { name: "alice".into(), matches, way, claimed: Some(vec![group(name)]) };
+    let identified = IdentifiedUser { name: "alice".into(), matches, way, claimed: Some(vec![group(name)]) };
     admit(&ports, &config, site, identified, IpAddr::from([192, 0, 2, 9]).into()).await.is_ok()
 }
 
@@ -149,7 +149,7 @@ async fn a_forgotten_claim_makes_an_ordinary_user() {
 
 #[tokio::test]
 async fn saving_a_groups_claim_warns_of_unknown_staff() {
-    let issuer: Issuer = serde_json::from_value(json!({
+    let issuer: OidcIssuer = serde_json::from_value(json!({
         "name": "corp", "label": "Corp", "url": "https://id.example.com", "client": "pq",
         "claim": "email", "attribute": "mail", "groups_claim": "groups",
         "groups": [{ "value": "admins", "connection": CONNECTION, "group": group("PQ Admins").group }],
@@ -158,8 +158,10 @@ async fn saving_a_groups_claim_warns_of_unknown_staff() {
     for (world, expected) in [(World::new(), "are not remembered"), (realm(), "cannot be known")] {
         let mut next = config(&world);
         next.general.factors.issuers.push(issuer.clone());
-        assert!(saving::warnings(&world.ports(), &config(&world), &next).await.concat().contains(expected));
-        assert!(!saving::warnings(&world.ports(), &next, &next).await.concat().contains(expected));
+        assert!(
+            save_warnings::warnings(&world.ports(), &config(&world), &next).await.concat().contains(expected)
+        );
+        assert!(!save_warnings::warnings(&world.ports(), &next, &next).await.concat().contains(expected));
     }
 }
 
@@ -190,7 +192,7 @@ async fn a_delegated_policy_enables_no_staff() {
 
 #[tokio::test]
 async fn staff_fall_through_only_to_a_policy_that_requires_a_factor() {
-    for (preset, serves) in [(Preset::Classic, false), (Preset::Standard, true)] {
+    for (preset, serves) in [(PolicyPreset::Classic, false), (PolicyPreset::Standard, true)] {
         let world = realm();
         let mut later =
             ManagementPolicy { id: OTHER, name: "Rest".into(), ..config(&world).policies.remove(0) };
@@ -211,7 +213,7 @@ async fn notices_need_neither_quorum_nor_directory() {
     let world = realm();
     delegate(&world);
     world.consensus.set_quorum(Quorum::Lost);
-    world.directory.set_controller(Controller::Fails(DirectoryReason::Unreachable));
+    world.directory.set_controller(Controller::Fails(DirectoryErrorKind::Unreachable));
     let [notice] = notices::list(&world.ports()).await.try_into().unwrap();
     assert_eq!(notice.severity, Severity::Note);
 }

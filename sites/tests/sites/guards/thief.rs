@@ -5,9 +5,9 @@ use crate::factors::{SITE, shown};
 use crate::notify::{letters, with_mail};
 use crate::services::{NUMBER, play, proof};
 use crate::sign_in::second_factor::FACTOR;
-use passquorum_domain::mail::Notices;
-use passquorum_domain::planted::{self, Plant};
-use passquorum_factors::passkey::Authenticator;
+use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::planted::{self, PlantedBug};
+use passquorum_factors::passkey::SoftwareAuthenticator;
 use passquorum_factors::totp;
 use proptest::prelude::*;
 use proptest::sample::{Index, select, subsequence};
@@ -39,11 +39,11 @@ fn workflow() -> impl Strategy<Value = Vec<Activity>> {
     });
     let first = prop_oneof![4 => Just(by_password()), 2 => choice, 1 => Just(by_questions())];
     let kinds = vec![
-        Registrable::App,
-        Registrable::Passkey,
-        Registrable::RecoveryCodes,
-        Registrable::Questions,
-        Registrable::PrivateAddress,
+        RegistrableMethod::App,
+        RegistrableMethod::Passkey,
+        RegistrableMethod::RecoveryCodes,
+        RegistrableMethod::Questions,
+        RegistrableMethod::PrivateAddress,
     ];
     let actions = (subsequence(kinds, 1..=5), any::<bool>()).prop_flat_map(|(offered, required)| {
         let all = vec![
@@ -99,9 +99,9 @@ async fn try_page(
             .find(|word| word.len() == 6)
             .map(str::to_owned)
     });
-    let key = page.html.contains("otpauth:").then(|| totp::Key::parse(shown(page)).unwrap());
+    let key = page.html.contains("otpauth:").then(|| totp::TotpKey::parse(shown(page)).unwrap());
     let typed = key.map(|key| code(world, &key, 0)).or(mailed).unwrap_or_else(|| "000000".to_owned());
-    let device = Authenticator { seed: [66; 32], origin: SITE.to_owned(), counter: 0 };
+    let device = SoftwareAuthenticator { seed: [66; 32], origin: SITE.to_owned(), counter: 0 };
     let asked = page.html.contains("data-passkey=").then(|| options(page));
     let passkey =
         asked.and_then(|asked| device.create(&asked).or_else(|| device.get(&asked))).unwrap_or_default();
@@ -122,7 +122,7 @@ async fn try_page(
 async fn prepare(case: &Case) -> (World, Option<(Browser, Page)>) {
     let world = realm();
     play(&world);
-    with_mail(&world, Notices { user: false, administrators: false });
+    with_mail(&world, NoticeRecipients { user: false, administrators: false });
     let (mut user, _) = open(&world, "register", case.account).await;
     let mut stolen = None;
     if case.had_codes {
@@ -180,7 +180,7 @@ async fn attack(case: &Case) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-fn search(plant: Option<Plant>) -> Result<(), String> {
+fn search(plant: Option<PlantedBug>) -> Result<(), String> {
     planted::set(plant);
     let runtime =
         tokio::runtime::Builder::new_current_thread().enable_time().start_paused(true).build().unwrap();
@@ -196,7 +196,7 @@ fn the_password_alone_changes_no_method_and_opens_no_session_that_needs_a_second
 
 #[test]
 fn the_thief_finds_each_planted_bug() {
-    for plant in [Plant::IgnoreOutsideFactors, Plant::KeepRevokedProofs] {
+    for plant in [PlantedBug::IgnoreOutsideFactors, PlantedBug::KeepRevokedProofs] {
         let found = search(Some(plant)).unwrap_err();
         assert!(found.contains("CredentialId") || found.contains("ProfileValue"), "{plant:?}: {found}");
     }

@@ -12,12 +12,12 @@ use self::scenario::{Scenario, VictimStanding};
 use self::situation::Situation;
 use super::*;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::planted::{self, Plant};
+use passquorum_domain::planted::{self, PlantedBug};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
-use passquorum_domain::policy::preset::Preset;
+use passquorum_domain::policy::preset::PolicyPreset;
 use passquorum_domain::ports::Clock as _;
-use passquorum_sites_engine::configuration::saving::warnings;
-use passquorum_sites_engine::configuration::ways_in::{PolicyAudit, WayAnalysis};
+use passquorum_sites_engine::configuration::attack_paths::{AttackPathAnalysis, PolicyAudit};
+use passquorum_sites_engine::configuration::save_warnings::warnings;
 
 const RANDOM_CASES: usize = 80;
 
@@ -28,10 +28,10 @@ fn config(world: &World) -> RealmConfig {
 fn audit(world: &World) -> PolicyAudit {
     let config = config(world);
     let level = world.consensus.state().level();
-    WayAnalysis::new(&config, level, world.clock.now()).audit(&config.policies[0])
+    AttackPathAnalysis::new(&config, level, world.clock.now()).audit(&config.policies[0])
 }
 
-fn apply(world: &World, preset: Preset) {
+fn apply(world: &World, preset: PolicyPreset) {
     edit_policy(world, |policy| preset.apply(policy, false));
 }
 
@@ -79,10 +79,10 @@ fn the_attacker_catches_each_planted_bug() {
     let claimed = Situation::HelpdeskReset(VictimStanding::ClaimedAdministrator);
     let mut failures = String::new();
     for (plant, situation, violation) in [
-        (Plant::ShareIdsAcrossDirectories, Situation::EqualIds, Violation::UnnamedWay),
-        (Plant::IgnoreClaimedRoles, claimed, Violation::Escalation),
-        (Plant::ForgetFormerFactors, Situation::RemovedFactor, Violation::UnnamedWay),
-        (Plant::AssumeOutsideFactors, Situation::MissingAttribute, Violation::UnnamedWay),
+        (PlantedBug::ShareIdsAcrossDirectories, Situation::EqualIds, Violation::UnnamedWay),
+        (PlantedBug::IgnoreClaimedRoles, claimed, Violation::Escalation),
+        (PlantedBug::ForgetFormerFactors, Situation::RemovedFactor, Violation::UnnamedWay),
+        (PlantedBug::AssumeOutsideFactors, Situation::MissingAttribute, Violation::UnnamedWay),
     ] {
         // The test above plays the same seed without the bug.
         let scenario = Scenario::series().find(|scenario| situation.occurs_in(scenario)).unwrap();
@@ -103,7 +103,7 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
         audit(&world).sentences()[1]
             .contains("needs the answers (reset in Forgot My Password), which is weak")
     );
-    apply(&world, Preset::Standard);
+    apply(&world, PolicyPreset::Standard);
     let of_staff = &audit(&world).sentences()[2];
     assert!(of_staff.starts_with("For staff without a factor, an attacker needs the password (register an app in Register, then create"), "{of_staff}");
     assert!(audit(&world).has_weak_way());
@@ -143,7 +143,7 @@ fn the_standard_preset_has_no_weak_way_once_staff_need_a_passcode_for_their_firs
 async fn a_change_that_makes_a_policy_weaker_is_named_and_one_that_makes_it_stronger_is_not() {
     let world = realm();
     let classic = config(&world);
-    apply(&world, Preset::Standard);
+    apply(&world, PolicyPreset::Standard);
     let standard = config(&world);
     let ports = world.ports();
     let weaker = warnings(&ports, &standard, &classic).await.join("\n");

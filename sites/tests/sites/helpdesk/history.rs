@@ -9,7 +9,7 @@ use crate::helpdesk_tasks::{act, all, configure, named};
 use async_trait::async_trait;
 use passquorum_domain::config::PersonalData;
 use passquorum_domain::ports::history::{
-    CountedUser, Entry, History, HistoryError, Offset, Registration, Selection,
+    CensusRegistration, CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
 };
 use passquorum_domain::state::audit::{Actor, EventOutcome};
 use passquorum_domain::types::ids::KeyedHash;
@@ -73,36 +73,36 @@ async fn each_thing_that_happened_is_one_sentence() {
 }
 
 /// A history store with these entries, whose census knows every user as `EXAMPLE\former`.
-struct Stored(Vec<Entry>);
+struct Stored(Vec<HistoryEntry>);
 
 #[async_trait]
 impl History for Stored {
     async fn read(
         &self,
-        wanted: &Selection,
-        _: Option<Offset>,
+        wanted: &HistoryFilter,
+        _: Option<HistoryOffset>,
         _: usize,
-    ) -> Result<Vec<(Offset, Entry)>, HistoryError> {
+    ) -> Result<Vec<(HistoryOffset, HistoryEntry)>, HistoryError> {
         let entries = self.0.iter().filter(|entry| entry.at < wanted.until);
-        Ok(entries.map(|entry| (Offset(entry.seq), entry.clone())).collect())
+        Ok(entries.map(|entry| (HistoryOffset(entry.seq), entry.clone())).collect())
     }
 
-    async fn keep_users(&self, _: Vec<CountedUser>) -> Result<(), HistoryError> {
+    async fn keep_users(&self, _: Vec<CensusUser>) -> Result<(), HistoryError> {
         Ok(())
     }
 
-    async fn users(&self) -> Result<Vec<CountedUser>, HistoryError> {
+    async fn users(&self) -> Result<Vec<CensusUser>, HistoryError> {
         Ok(Vec::new())
     }
 
-    async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>, HistoryError> {
-        Ok(Some(CountedUser {
+    async fn user(&self, subject: KeyedHash) -> Result<Option<CensusUser>, HistoryError> {
+        Ok(Some(CensusUser {
             subject,
             connection: CONNECTION,
             name: "EXAMPLE\\former".into(),
             unit: None,
             policy: None,
-            registration: Registration::Missing,
+            registration: CensusRegistration::Missing,
             password_expires: None,
             seen: Timestamp(0),
         }))
@@ -127,13 +127,13 @@ async fn earlier_events_come_from_the_history_store_without_doubles_or_those_of_
     for (event, outcome, actor, subject) in [
         ("account.enable", EventOutcome::Success, Actor::Helpdesk(user), other),
         ("account.unlock", EventOutcome::Success, Actor::Helpdesk(other), user),
-        ("account.unlock", EventOutcome::Begun, Actor::Helpdesk(other), user),
-        ("password.change", EventOutcome::Begun, Actor::User(user), user),
+        ("account.unlock", EventOutcome::Started, Actor::Helpdesk(other), user),
+        ("password.change", EventOutcome::Started, Actor::User(user), user),
     ] {
         let event = event.to_owned();
         let subject = Some(subject);
         let at = Timestamp(1000);
-        entries.push(Entry {
+        entries.push(HistoryEntry {
             event,
             outcome,
             actor,

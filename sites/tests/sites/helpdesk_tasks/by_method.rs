@@ -45,7 +45,7 @@ pub(crate) fn reset_by_app(world: &World) {
 }
 
 pub(crate) fn subject(world: &World, account: &str) -> KeyedHash {
-    world.vault.keyed_hash(Purpose::Subject, &world.directory.user(account).record.user.guid.0).unwrap()
+    world.vault.keyed_hash(KeyPurpose::Subject, &world.directory.user(account).record.user.guid.0).unwrap()
 }
 
 /// A user's browser at the page of their methods.
@@ -63,21 +63,21 @@ pub(crate) fn shown<'p>(page: &'p Page, name: &str) -> &'p str {
 }
 
 /// The code of an app after its clock has moved on by one step.
-pub(crate) fn next_code(world: &World, key: &totp::Key) -> String {
+pub(crate) fn next_code(world: &World, key: &totp::TotpKey) -> String {
     world.clock.forward(Span(30_000));
     key.code(totp::step_at(world.clock.now())).to_string()
 }
 
-pub(crate) async fn add_app(world: &World, account: &str) -> totp::Key {
+pub(crate) async fn add_app(world: &World, account: &str) -> totp::TotpKey {
     let mut browser = at_methods(world, account).await;
-    let key = totp::Key::parse(shown(&browser.post(STEP, &[("add-app", "on")]).await, "key")).unwrap();
+    let key = totp::TotpKey::parse(shown(&browser.post(STEP, &[("add-app", "on")]).await, "key")).unwrap();
     let page = browser.post(STEP, &[("code", &next_code(world, &key)), ("name", "Work <phone>")]).await;
     assert_eq!(page.heading(), "Your methods", "{}", page.html);
     key
 }
 
 /// A realm in which alice has an app and nothing else, and an operator.
-async fn called(helpdesk: HelpdeskPolicy) -> (World, Browser, totp::Key) {
+async fn called(helpdesk: HelpdeskPolicy) -> (World, Browser, totp::TotpKey) {
     let world = World::raised();
     configure(&world, helpdesk);
     take_methods(&world, 1);
@@ -108,7 +108,7 @@ fn failures(world: &World) -> u32 {
 /// The latest audit record with its note.
 fn last_record(world: &World) -> (AuditRecord, String) {
     let record = world.consensus.state().audit().next_back().unwrap().clone();
-    let note = world.vault.open(Purpose::AuditDetail, &[], record.detail.as_ref().unwrap()).unwrap();
+    let note = world.vault.open(KeyPurpose::AuditDetail, &[], record.detail.as_ref().unwrap()).unwrap();
     (record, String::from_utf8(note.to_vec()).unwrap())
 }
 

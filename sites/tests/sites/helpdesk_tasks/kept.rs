@@ -160,7 +160,7 @@ async fn answers_are_kept_sealed_for_their_own_purpose_and_only_where_the_policy
     let (format, sealed) = user.profile.as_ref().unwrap().sealed.as_bytes().split_first().unwrap();
     let context = [guid.as_slice(), &[*format]].concat();
     let sealed = Sealed(passquorum_domain::types::blob::Blob::from(sealed));
-    let clear = world.vault.open(Purpose::Profile, &context, &sealed).unwrap();
+    let clear = world.vault.open(KeyPurpose::Profile, &context, &sealed).unwrap();
     let text = String::from_utf8(clear.to_vec()).unwrap();
     assert!(!text.contains("Stavoren") && !text.contains("stavoren"));
     let profile: serde_json::Value = serde_json::from_str(&text).unwrap();
@@ -169,7 +169,8 @@ async fn answers_are_kept_sealed_for_their_own_purpose_and_only_where_the_policy
     assert_eq!(kept, [true, true, false, false], "{text}");
     let kept: Sealed = serde_json::from_value(entries[0]["kept"].clone()).unwrap();
     let town = Uuid::from_u128(1);
-    let answer = world.vault.open(Purpose::KeptAnswer, &[guid.as_slice(), town.as_bytes()].concat(), &kept);
+    let answer =
+        world.vault.open(KeyPurpose::KeptAnswer, &[guid.as_slice(), town.as_bytes()].concat(), &kept);
     assert_eq!(answer.unwrap().as_slice(), b"Stavoren");
 }
 

@@ -6,7 +6,7 @@ use super::by_method::{
 use super::*;
 use crate::notify::letters;
 use passquorum_domain::config::GeneralSettings;
-use passquorum_domain::mail::{MailTemplate, MailText};
+use passquorum_domain::email::{EmailTemplate, EmailText};
 use passquorum_domain::policy::helpdesk::{HelpdeskWorkflow, TaskOrder};
 use passquorum_domain::policy::workflow::{
     Activity, NotificationEvent, SubscribeToNotifications, WorkflowKind,
@@ -17,7 +17,7 @@ use passquorum_factors::totp;
 
 const REMOVE: &str = "/helpdesk/remove-method";
 
-fn realm(helpdesk: HelpdeskPolicy, notices: Notices) -> World {
+fn realm(helpdesk: HelpdeskPolicy, notices: NoticeRecipients) -> World {
     let world = World::raised();
     configure(&world, helpdesk);
     take_methods(&world, 1);
@@ -48,7 +48,7 @@ fn replacing() -> HelpdeskWorkflow {
 
 #[tokio::test]
 async fn an_operator_removes_a_method_once_and_the_user_and_the_administrators_get_one_mail() {
-    let world = realm(all(), Notices { user: true, administrators: true });
+    let world = realm(all(), NoticeRecipients { user: true, administrators: true });
     for account in ["alice", "bob"] {
         add_app(&world, account).await;
     }
@@ -86,7 +86,7 @@ async fn an_operator_removes_a_method_once_and_the_user_and_the_administrators_g
 
 #[tokio::test]
 async fn no_method_is_removed_by_default_before_the_verification_or_for_staff() {
-    let world = realm(all(), Notices::default());
+    let world = realm(all(), NoticeRecipients::default());
     for account in ["alice", "root"] {
         add_app(&world, account).await;
     }
@@ -111,7 +111,7 @@ async fn no_method_is_removed_by_default_before_the_verification_or_for_staff() 
 async fn a_workflow_removes_the_chosen_method_and_assigns_a_passcode() {
     let helpdesk =
         HelpdeskPolicy { tasks: [].into(), workflows: vec![replacing()], ..HelpdeskPolicy::default() };
-    let world = realm(helpdesk, Notices::default());
+    let world = realm(helpdesk, NoticeRecipients::default());
     add_app(&world, "alice").await;
     let mut browser = hilda(&world).await;
     let workflow = replacing().id.to_string();
@@ -136,7 +136,7 @@ async fn a_workflow_removes_the_chosen_method_and_assigns_a_passcode() {
 
 #[tokio::test]
 async fn a_user_gets_one_mail_for_each_own_change_even_with_notifications_turned_off() {
-    let world = realm(all(), Notices::default());
+    let world = realm(all(), NoticeRecipients::default());
     let events = [NotificationEvent::Questions, NotificationEvent::Other, NotificationEvent::Helpdesk];
     edit_policy(&world, |policy| {
         let manage = policy.workflows.iter_mut().find(|one| one.kind == WorkflowKind::ManageProfile).unwrap();
@@ -145,7 +145,7 @@ async fn a_user_gets_one_mail_for_each_own_change_even_with_notifications_turned
     let off = Action::TurnOffNotifications { subject: subject(&world, "alice"), events: events.into() };
     world.consensus.apply(off).unwrap();
     let mut browser = at_methods(&world, "alice").await;
-    let key = totp::Key::parse(shown(&browser.post(STEP, &[("add-app", "on")]).await, "key")).unwrap();
+    let key = totp::TotpKey::parse(shown(&browser.post(STEP, &[("add-app", "on")]).await, "key")).unwrap();
     let code = next_code(&world, &key);
     // The first answer is lost, and the browser sends the form again.
     browser.clone().post(STEP, &[("code", &code)]).await;
@@ -166,10 +166,10 @@ async fn a_user_gets_one_mail_for_each_own_change_even_with_notifications_turned
 
 #[tokio::test]
 async fn the_policy_says_who_gets_these_mails_and_the_method_is_named_in_their_language() {
-    let world = realm(all(), Notices { user: false, administrators: false });
+    let world = realm(all(), NoticeRecipients { user: false, administrators: false });
     add_app(&world, "alice").await;
     assert!(mails(&world).is_empty());
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     let mut general = world.consensus.state().config().unwrap().general.clone();
     general.mail.as_mut().unwrap().language = "de".parse().unwrap();
     world.consensus.configure(ConfigChange::SetGeneral(general));
@@ -189,13 +189,13 @@ fn the_task_and_own_texts_of_these_mails_wait_for_the_end_of_an_upgrade() {
         needs(HelpdeskPolicy { workflows: vec![replacing()], ..HelpdeskPolicy::default() }),
         FeatureLevel::SEVENTH
     );
-    let world = realm(all(), Notices::default());
+    let world = realm(all(), NoticeRecipients::default());
     for (template, level) in
-        [(MailTemplate::Test, FeatureLevel::START), (MailTemplate::MethodAdded, FeatureLevel::SEVENTH)]
+        [(EmailTemplate::Test, FeatureLevel::START), (EmailTemplate::MethodAdded, FeatureLevel::SEVENTH)]
     {
         let mut general: GeneralSettings = world.consensus.state().config().unwrap().general.clone();
         let text =
-            MailText { template, language: "fr".parse().unwrap(), subject: "a".into(), body: "b".into() };
+            EmailText { template, language: "fr".parse().unwrap(), subject: "a".into(), body: "b".into() };
         general.mail.as_mut().unwrap().texts.push(text);
         assert_eq!(ConfigChange::SetGeneral(general).needs(), level);
     }

@@ -6,7 +6,7 @@ use crate::fakes::FakeExtensions;
 use crate::staff::{administrator, fields_of, save, send, set};
 use passquorum_domain::policy::helpdesk::{HelpdeskWorkflow, TaskOrder};
 use passquorum_domain::policy::workflow::{ControlKind, CustomActivity, FormControl, TextBounds};
-use passquorum_domain::ports::{Answered, ExtensionError, Phase};
+use passquorum_domain::ports::{ExtensionError, ScriptOutput, ScriptPhase};
 use passquorum_domain::state::ticket::TicketResult;
 use passquorum_domain::types::translations::Translations;
 
@@ -181,8 +181,8 @@ async fn what_is_asked_first_goes_to_script_and_command_and_its_note_into_the_au
     configure(&world, asking_first());
     shut_out(&world);
     world.extensions.answer(|told| {
-        let show = Some("Ask for it.".to_owned()).filter(|_| told.phase == Phase::PreLoad);
-        Ok(Answered { show: show.into_iter().collect(), ..Answered::default() })
+        let show = Some("Ask for it.".to_owned()).filter(|_| told.phase == ScriptPhase::PreLoad);
+        Ok(ScriptOutput { show: show.into_iter().collect(), ..ScriptOutput::default() })
     });
     let mut browser = hilda(&world).await;
     let page = act(&mut browser, FORM, &form(&world, ""), &[]).await;
@@ -208,7 +208,7 @@ async fn what_is_asked_first_goes_to_script_and_command_and_its_note_into_the_au
     assert_eq!(ends(&world), [TicketResult::Done]);
     let state = world.consensus.state();
     let details = state.audit().filter_map(|record| record.detail.as_ref());
-    let notes = details.map(|detail| world.vault.open(Purpose::AuditDetail, &[], detail).unwrap());
+    let notes = details.map(|detail| world.vault.open(KeyPurpose::AuditDetail, &[], detail).unwrap());
     let notes: Vec<_> = notes.map(|note| String::from_utf8(note.to_vec()).unwrap()).collect();
     assert!(notes.iter().any(|note| note.ends_with("Back to work; INC-4711")), "{notes:?}");
     assert!(!notes.iter().any(|note| note.contains("Pin-Planted")), "{notes:?}");
@@ -216,13 +216,13 @@ async fn what_is_asked_first_goes_to_script_and_command_and_its_note_into_the_au
 
 #[tokio::test]
 async fn no_task_is_begun_where_what_is_asked_first_refuses_or_gives_no_answer() {
-    let refuses = Ok(Answered { refuse: Some("Not <yours>.".into()), ..Answered::default() });
+    let refuses = Ok(ScriptOutput { refuse: Some("Not <yours>.".into()), ..ScriptOutput::default() });
     let silent = Err(ExtensionError::Unknown("secret detail".into()));
     let refused = TicketResult::Failed { code: "PQ-FORBIDDEN".into() };
     for (at, answer, ended) in [
-        (Phase::PostLoad, refuses.clone(), None),
-        (Phase::Executing, refuses, Some(refused)),
-        (Phase::Executing, silent, Some(TicketResult::Unknown)),
+        (ScriptPhase::PostLoad, refuses.clone(), None),
+        (ScriptPhase::Executing, refuses, Some(refused)),
+        (ScriptPhase::Executing, silent, Some(TicketResult::Unknown)),
     ] {
         let world = World::raised();
         configure(&world, asking_first());
@@ -233,7 +233,7 @@ async fn no_task_is_begun_where_what_is_asked_first_refuses_or_gives_no_answer()
         };
         world.extensions.answer(
             move |told| {
-                if told.phase == at { answer.clone() } else { Ok(Answered::default()) }
+                if told.phase == at { answer.clone() } else { Ok(ScriptOutput::default()) }
             },
         );
         let mut browser = hilda(&world).await;

@@ -17,13 +17,13 @@ const FIRST: &str = "Tide lamp cork 7";
 
 /// A realm with links, in which Alice's account is new.
 pub(crate) fn hiring() -> World {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     allow_links(&world);
     world
 }
 
 pub(crate) fn allow_links(world: &World) {
-    with_mail(world, Notices::default());
+    with_mail(world, NoticeRecipients::default());
     edit_policy(world, |policy| {
         policy.first_password.enabled = true;
         policy.helpdesk.tasks.insert(HelpdeskTask::SendFirstPasswordLink);

@@ -17,7 +17,7 @@ const WRONG: [(&str, &str); 1] = [("code", "000000")];
 const OLD: &str = "Alice-0ld-Secret";
 
 fn set_up() -> World {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     count(&world, AttemptSettings::RECOMMENDED);
     world
 }
@@ -224,7 +224,7 @@ async fn a_stranger_neither_uses_up_nor_replaces_the_codes_of_a_user_who_has_pas
     const EMAIL: &str = "1";
     let world = set_up();
     let key = add_app(&world, &mut alice(&world).await, 0).await;
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     edit_policy(&world, |policy| {
         let list = policy.methods.as_mut().unwrap();
         list.offered = vec![ListedMethod::Factor(Factor::App), ListedMethod::EmailCode];
@@ -251,10 +251,11 @@ async fn a_stranger_neither_uses_up_nor_replaces_the_codes_of_a_user_who_has_pas
 #[tokio::test]
 async fn the_email_about_a_new_method_is_queued_though_the_node_learns_nothing_of_the_change() {
     let world = set_up();
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     let mut browser = alice(&world).await;
-    let key =
-        passquorum_factors::totp::Key::parse(crate::factors::shown(&press(&mut browser, "add-app").await));
+    let key = passquorum_factors::totp::TotpKey::parse(crate::factors::shown(
+        &press(&mut browser, "add-app").await,
+    ));
     world.consensus.set_quorum(Quorum::Silent);
     browser.submit(STEP, &[("code", &code(&world, &key.unwrap(), 0))]).await;
     let state = world.consensus.state();

@@ -44,16 +44,16 @@ async fn use_passcode(world: &World) -> (Browser, Page) {
 
 #[tokio::test]
 async fn only_a_passcode_replaces_the_last_factor_in_each_preset() {
-    for preset in Preset::ALL {
-        let world = world(Preset::Standard);
+    for preset in PolicyPreset::ALL {
+        let world = world(PolicyPreset::Standard);
         add_and_remove_app(&world).await;
         edit_policy(&world, |own| *own = policy(&super::world(preset)));
-        with_mail(&world, Notices::default());
+        with_mail(&world, NoticeRecipients::default());
         assert_needs_passcode(&world).await;
         assert_contains(&find(&mut hilda(&world).await, "alice").await, "has lost their methods");
 
         let (mut browser, _) = use_passcode(&world).await;
-        let page = if preset == Preset::Classic {
+        let page = if preset == PolicyPreset::Classic {
             let questions = [
                 ("question-2", "00000000-0000-0000-0000-000000000003"),
                 ("question-3", "Where was the den?"),
@@ -71,7 +71,7 @@ async fn only_a_passcode_replaces_the_last_factor_in_each_preset() {
 
 #[tokio::test]
 async fn an_operator_is_warned_about_the_last_factor() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     edit_policy(&world, |policy| {
         policy.helpdesk.tasks.insert(HelpdeskTask::RemoveMethod);
         policy.helpdesk.verification = None;
@@ -88,7 +88,7 @@ async fn an_operator_is_warned_about_the_last_factor() {
 
 #[tokio::test]
 async fn a_passcode_asks_to_remove_the_lost_device() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     add_app(&world, &mut alice(&world).await, 0).await;
     let (mut browser, page) = use_passcode(&world).await;
     assert_contains(&page, "remove any device that you have lost");
@@ -120,7 +120,7 @@ async fn a_passed_outside_factor_is_remembered() {
 
 #[tokio::test]
 async fn my_methods_leads_to_the_passcode_after_the_last_factor() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     add_and_remove_app(&world).await;
     let mut browser = Browser::new(world.node("n1"));
     start(&mut browser, "register", "alice").await;

@@ -12,7 +12,7 @@ const QUESTIONS: &str = "2";
 /// Alice and Bob have questions. The administrator ticks passkey and app, unticks questions, and saves once.
 async fn moving() -> World {
     let world = with_defaults();
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     register(&world.node("n1"), "alice", "Alice-0ld-Secret").await;
     register(&world.node("n1"), "bob", "Bob-0ld-Secret").await;
     let path = format!("/admin/policies/{}", policy(&world).id);
@@ -52,10 +52,10 @@ async fn questions_work_once_more_and_only_with_a_new_method_in_the_same_run() {
 #[tokio::test]
 async fn questions_end_with_the_last_day_and_never_suffice_for_privileged_users() {
     let world = moving().await;
-    edit_policy(&world, |policy| policy.methods.as_mut().unwrap().needs = Requirement::PASSKEY_OR_TWO);
+    edit_policy(&world, |policy| policy.methods.as_mut().unwrap().needs = ProofRequirement::PASSKEY_OR_TWO);
     world.clock.forward(Span::days(90));
     assert_eq!(by_questions(&world, "bob").await.1.heading(), METHODS);
-    let mut privileged = policy(&super::world(Preset::Strict)).methods.unwrap().privileged.unwrap();
+    let mut privileged = policy(&super::world(PolicyPreset::Strict)).methods.unwrap().privileged.unwrap();
     let group = DistinguishedName::parse("CN=Staff,DC=example,DC=com").unwrap();
     privileged.groups.push(RoleScope { connection: CONNECTION, group });
     edit_policy(&world, |policy| policy.methods.as_mut().unwrap().privileged = Some(privileged));

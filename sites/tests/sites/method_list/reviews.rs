@@ -42,7 +42,7 @@ fn rows(page: &Page) -> Vec<String> {
 
 #[tokio::test]
 async fn a_review_has_the_labels_of_the_form_and_says_who_loses_what() {
-    let world = world(Preset::Classic);
+    let world = world(PolicyPreset::Classic);
     edit_policy(&world, |policy| {
         policy.password_rules = vec![PasswordRule::Length(LengthRule { min: 10, max: 128 })]
     });
@@ -80,7 +80,7 @@ async fn a_review_has_the_labels_of_the_form_and_says_who_loses_what() {
 
 #[tokio::test]
 async fn a_whole_policy_is_a_few_rows() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     let mut root = administrator(&world).await;
     root.get("/admin/policies").await;
     let revision = config(&world).revision.to_string();
@@ -95,7 +95,7 @@ async fn a_whole_policy_is_a_few_rows() {
 
 #[tokio::test]
 async fn a_changed_text_names_the_translations_that_it_leaves_behind() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     let renamed = |config: &RealmConfig, name: &str, german: Option<&str>| {
         let mut next = config.clone();
         let workflow =
@@ -129,7 +129,7 @@ async fn a_changed_text_names_the_translations_that_it_leaves_behind() {
 
 #[tokio::test]
 async fn an_entry_below_a_box_that_stays_empty_is_refused_and_kept() {
-    let world = world(Preset::Classic);
+    let world = world(PolicyPreset::Classic);
     let policy = policy_path(&world);
     for (path, switch, entry, value) in [
         ("/admin/passwords/policies/new", "dictionary", "dictionary.words", "winter"),
@@ -153,7 +153,7 @@ async fn an_entry_below_a_box_that_stays_empty_is_refused_and_kept() {
 
 #[tokio::test]
 async fn an_entry_in_a_section_whose_key_stays_empty_is_refused_and_kept() {
-    let world = world(Preset::Classic);
+    let world = world(PolicyPreset::Classic);
     let policy = policy_path(&world);
     for (path, entry, value) in [
         ("/admin/mail", "general.mail.servers[0].login.user", "relay"),

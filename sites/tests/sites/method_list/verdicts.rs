@@ -33,7 +33,9 @@ async fn both_sites_give_the_verdict_that_a_reset_then_bears_out() {
             edit_policy(world, |policy| policy.safeguards.require_notification = true)
         }),
         ("Cannot reset: the registered methods are not enough", |world| {
-            edit_policy(world, |policy| policy.methods.as_mut().unwrap().needs = Requirement::PASSKEY_OR_TWO);
+            edit_policy(world, |policy| {
+                policy.methods.as_mut().unwrap().needs = ProofRequirement::PASSKEY_OR_TWO
+            });
         }),
         ("Cannot reset: the registered methods are not enough", |world| {
             let group = DistinguishedName::parse("CN=Staff,DC=example,DC=com").unwrap();
@@ -48,7 +50,7 @@ async fn both_sites_give_the_verdict_that_a_reset_then_bears_out() {
         }),
     ];
     for (words, change) in cases {
-        let world = world(Preset::Standard);
+        let world = world(PolicyPreset::Standard);
         let key = add_app(&world, &mut overview(&world, "alice", "Alice-0ld-Secret").await.0, 0).await;
         change(&world);
         let pages = [
@@ -73,7 +75,7 @@ async fn both_sites_give_the_verdict_that_a_reset_then_bears_out() {
 
 #[tokio::test]
 async fn the_task_that_fits_stands_beside_the_verdict_or_the_reason_why_it_cannot() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     let mut desk = hilda(&world).await;
     let page = find(&mut desk, "alice").await;
     assert!(verdict(&page).contains("no method is registered yet"), "{}", verdict(&page));
@@ -98,7 +100,7 @@ async fn the_task_that_fits_stands_beside_the_verdict_or_the_reason_why_it_canno
 #[tokio::test]
 async fn every_administrator_sees_the_dates_of_a_password_but_only_readers_of_the_audit_see_methods_and_events()
  {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     add_app(&world, &mut overview(&world, "alice", "Alice-0ld-Secret").await.0, 0).await;
     let expires = world.clock.now().plus(Span::days(12));
     world.directory.edit("alice", |user| user.password_expires = Some(expires));
@@ -118,7 +120,7 @@ async fn every_administrator_sees_the_dates_of_a_password_but_only_readers_of_th
 
 #[tokio::test]
 async fn a_typed_password_is_never_replaced_by_a_generated_one() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     edit_policy(&world, |policy| policy.helpdesk.verification = None);
     let typed = [("how", "made"), ("new", "Tide lamp cork 7"), ("confirm", "Tide lamp cork 7")];
     let page = act(&mut hilda(&world).await, "/helpdesk/reset", &named(&world, "alice", "1"), &typed).await;
@@ -128,7 +130,7 @@ async fn a_typed_password_is_never_replaced_by_a_generated_one() {
 
 #[tokio::test]
 async fn a_note_in_the_profile_attribute_blocks_no_other_method_and_no_page_of_staff() {
-    let world = world(Preset::Standard);
+    let world = world(PolicyPreset::Standard);
     world.directory.edit("alice", |user| user.has_note = true);
     add_app(&world, &mut alice(&world).await, 0).await;
     let of_operator = find(&mut hilda(&world).await, "alice").await;

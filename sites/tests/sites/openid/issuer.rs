@@ -7,13 +7,13 @@ use async_trait::async_trait;
 use base64::Engine as _;
 use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD as BASE64};
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::config::factors::{FactorSettings, Issuer};
+use passquorum_domain::config::factors::{FactorSettings, OidcIssuer};
 use passquorum_domain::ports::{
-    Clock as _, Datagrams, HttpRequest, HttpResponse, ServiceError, Services, Vault as _,
+    Clock as _, DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError, Vault as _,
 };
 use passquorum_domain::types::address::HostPort;
-use passquorum_domain::types::sealed::Purpose;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_sites_engine::visitor::FormData;
 use ring::signature::{Ed25519KeyPair, KeyPair as _};
 use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
@@ -36,7 +36,7 @@ pub(crate) struct State {
     /// The last part of the path of each request.
     asked: Vec<String>,
     /// The request and the claims of each code, until it is redeemed.
-    codes: Vec<Option<(Form, Value)>>,
+    codes: Vec<Option<(FormData, Value)>>,
 }
 
 pub(crate) fn configure(world: &World, change: impl FnOnce(&mut FactorSettings)) {
@@ -45,17 +45,17 @@ pub(crate) fn configure(world: &World, change: impl FnOnce(&mut FactorSettings))
     world.consensus.configure(ConfigChange::SetGeneral(general));
 }
 
-pub(crate) fn query(url: &str) -> Form {
-    Form::parse(url.split_once('?').unwrap().1.as_bytes()).unwrap()
+pub(crate) fn query(url: &str) -> FormData {
+    FormData::parse(url.split_once('?').unwrap().1.as_bytes()).unwrap()
 }
 
 impl Played {
     /// Adds the issuer `corp` to a realm, and gives its users mail addresses.
     pub(crate) fn serving(world: &World) -> Arc<Self> {
         let issuer = json!({ "name": "corp", "label": "Corp <ID>", "url": URL, "client": "pq", "claim": "email", "attribute": "mail" });
-        let mut issuer: Issuer = serde_json::from_value(issuer).unwrap();
+        let mut issuer: OidcIssuer = serde_json::from_value(issuer).unwrap();
         issuer.secret =
-            Some(world.vault.seal(Purpose::ServiceSecret, &issuer.context(), SECRET.as_bytes()).unwrap());
+            Some(world.vault.seal(KeyPurpose::ServiceSecret, &issuer.context(), SECRET.as_bytes()).unwrap());
         configure(world, |factors| {
             factors.sites = [SITE, "https://dmz.example.com:8443"].map(|site| site.parse().unwrap()).into();
             factors.issuers = vec![issuer];
@@ -108,7 +108,7 @@ impl State {
     fn redeem(&mut self, request: &HttpRequest) -> Option<Value> {
         let basic = format!("Basic {}", STANDARD.encode(format!("pq:{SECRET}")));
         assert!(request.headers.iter().any(|(_, value)| **value == basic));
-        let form = Form::parse(&request.body).unwrap();
+        let form = FormData::parse(&request.body).unwrap();
         let place: usize = form.text("code")?.strip_prefix("code-")?.parse().ok()?;
         let (asked, claims) = self.codes.get_mut(place)?.take()?;
         let challenge = BASE64.encode(Sha256::digest(form.text("code_verifier")?));
@@ -125,7 +125,7 @@ impl State {
 }
 
 #[async_trait]
-impl Services for Played {
+impl ExternalServices for Played {
     async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         // Other requests run meanwhile.
         tokio::task::yield_now().await;
@@ -157,7 +157,7 @@ impl Services for Played {
         Ok(HttpResponse { status, body: body.to_string().into_bytes().into() })
     }
 
-    async fn udp(&self, _: &HostPort) -> Result<Box<dyn Datagrams>, ServiceError> {
-        Err(ServiceError::Late)
+    async fn udp(&self, _: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
+        Err(ServiceError::Timeout)
     }
 }

@@ -7,8 +7,8 @@ use http::StatusCode;
 use passquorum_domain::config::passwords::PasswordSettings;
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::state::command::Action;
-use passquorum_domain::state::controllers::{ControllerStatus, DomainStatus, Enforcement};
-use passquorum_domain::types::document::Document;
+use passquorum_domain::state::controllers::{ControllerStatus, DomainStatus, EnforcementStatus};
+use passquorum_domain::types::document::JsonDocument;
 use serde_json::json;
 use uuid::Uuid;
 
@@ -148,15 +148,15 @@ async fn the_cluster_page_names_each_controller_that_does_not_enforce_and_the_au
         agent_runs: true,
         problems: Vec::new(),
     };
-    for second in [Enforcement::Enforces, Enforcement::DoesNotEnforce] {
-        let controllers = vec![controller("dc1", Enforcement::Enforces), controller("<dc2>", second)];
+    for second in [EnforcementStatus::Enforces, EnforcementStatus::DoesNotEnforce] {
+        let controllers = vec![controller("dc1", EnforcementStatus::Enforces), controller("<dc2>", second)];
         let status = DomainStatus {
             controllers,
             ..DomainStatus::unknown(DistinguishedName::parse("CN=rules,DC=x").unwrap())
         };
         world
             .consensus
-            .apply(Action::RecordControllers { connection: CONNECTION, status: Some(Document(status)) })
+            .apply(Action::RecordControllers { connection: CONNECTION, status: Some(JsonDocument(status)) })
             .unwrap();
     }
     let mut browser = administrator(&world).await;
@@ -187,7 +187,8 @@ async fn a_new_policy_begins_with_the_rules_in_force_and_what_it_weakens_or_hide
     let only_words = serde_json::from_value(policy(3, "on", &[], &[])).unwrap();
     next.general.passwords.policies.insert(0, only_words);
     let warnings =
-        passquorum_sites_engine::configuration::saving::warnings(&world.ports(), &present, &next).await;
+        passquorum_sites_engine::configuration::save_warnings::warnings(&world.ports(), &present, &next)
+            .await;
     for said in ["Their minimum length falls from 14 to that of the domain.", "Policy 1 reaches no user"] {
         assert!(warnings.iter().any(|warning| warning.contains(said)), "{warnings:?}");
     }

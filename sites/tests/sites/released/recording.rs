@@ -12,7 +12,7 @@ use crate::staff::sign_in;
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::policy::helpdesk::HelpdeskPolicy;
 use passquorum_domain::ports::{Clock as _, Vault as _};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
@@ -29,7 +29,7 @@ fn answer(asked: &str) -> [(&'static str, &'static str); 1] {
 
 async fn of_the_api(world: &World) -> Value {
     let id = Uuid::from_u128(7);
-    let secret = world.vault.keyed_hash(Purpose::Token, b"desk").unwrap();
+    let secret = world.vault.keyed_hash(KeyPurpose::Token, b"desk").unwrap();
     let token = json!({ "id": id, "secret": secret, "name": "desk", "scopes": ["workflows", "helpdesk"] });
     world.consensus.apply(typed(&json!({ "CreateApiToken": token }))).unwrap();
     let token = json!(format!("Bearer pqa1.{id}.desk"));

@@ -9,7 +9,7 @@ use calamine::{Data, Reader as _, Xlsx};
 use http::header;
 use http_body_util::BodyExt as _;
 use passquorum_domain::ports::Clock;
-use passquorum_reports::Rows;
+use passquorum_reports::RowRange;
 use std::io::Cursor;
 use tower::ServiceExt as _;
 
@@ -18,8 +18,10 @@ const HOSTILE: [&str; 4] = ["=1+1", " @SUM(A1)", "a;-2+3", "say \"Müller\",\n+c
 async fn reader(notes: impl IntoIterator<Item = &'static str>) -> Browser {
     let world = World::raised();
     let one = reset_at(&world, world.clock.now(), "");
-    let entry =
-        |note: &str| passquorum_domain::ports::history::Entry { note: Some(note.to_owned()), ..one.clone() };
+    let entry = |note: &str| passquorum_domain::ports::history::HistoryEntry {
+        note: Some(note.to_owned()),
+        ..one.clone()
+    };
     *world.history.older.lock().unwrap() = notes.into_iter().map(entry).collect();
     let mut root = administrator(&world).await;
     root.get("/admin/reports").await;
@@ -64,7 +66,7 @@ async fn a_workbook_has_texts_as_they_are_and_times_as_times_and_no_formula() {
 
 #[tokio::test]
 async fn a_report_with_more_rows_than_a_file_may_have_is_refused_and_never_cut() {
-    let mut root = reader(std::iter::repeat_n("", Rows::FILE.most + 1)).await;
+    let mut root = reader(std::iter::repeat_n("", RowRange::FILE.most + 1)).await;
     let page = root.submit(SHOW, &[("report", "user-actions"), ("as", "csv")]).await;
     assert!(page.html.contains("A file may have 200000 rows, and this report has more."), "{}", page.status);
     assert!(page.html.contains(" data-file>"), "the form can be sent again after a download");

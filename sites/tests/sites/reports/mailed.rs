@@ -6,11 +6,11 @@ use crate::fakes::World;
 use crate::notify::{letters, mails, with_mail};
 use crate::staff::{administrator, fields_of, send, set};
 use passquorum_domain::config::ReportKind;
-use passquorum_domain::mail::Notices;
+use passquorum_domain::email::NoticeRecipients;
 use passquorum_domain::ports::Clock;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::{DailyTask, TaskPlan, TaskStep};
-use passquorum_domain::types::document::Document;
+use passquorum_domain::types::document::JsonDocument;
 use passquorum_domain::types::time::Span;
 
 const SETTINGS: &str = "/admin/reports/settings";
@@ -18,7 +18,7 @@ const SETTINGS: &str = "/admin/reports/settings";
 #[tokio::test]
 async fn the_chosen_reports_are_mailed_at_their_time_with_their_first_rows() {
     let world = World::raised();
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     let mut root = administrator(&world).await;
     let mut fields = fields_of(&root.get(SETTINGS).await);
     set(&mut fields, "general.reports.mailed.must-register", "on");
@@ -55,7 +55,7 @@ async fn the_chosen_reports_are_mailed_at_their_time_with_their_first_rows() {
 #[tokio::test]
 async fn a_leader_that_continues_a_run_mails_only_what_is_missing() {
     let world = World::raised();
-    with_mail(&world, Notices::default());
+    with_mail(&world, NoticeRecipients::default());
     let wanted = |general: &mut passquorum_domain::config::GeneralSettings| {
         general.reports.recipients =
             vec!["a@corp.example".parse().unwrap(), "b@corp.example".parse().unwrap()];
@@ -65,7 +65,7 @@ async fn a_leader_that_continues_a_run_mails_only_what_is_missing() {
     let task = DailyTask::Reports;
     let state = world.consensus.state();
     let plan = TaskPlan::next(task, None, world.clock.now(), state.config().unwrap()).unwrap();
-    world.consensus.apply(Action::DailyTask { task, step: TaskStep::Begin(Document(plan)) }).unwrap();
+    world.consensus.apply(Action::DailyTask { task, step: TaskStep::Begin(JsonDocument(plan)) }).unwrap();
     let begun = world.consensus.state();
     leader(&world, 1).0.look().await;
     // The first leader died after its first mail.

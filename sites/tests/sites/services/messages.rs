@@ -1,11 +1,11 @@
 //! Codes by text message, and registered telephone numbers.
 
 use super::*;
-use passquorum_domain::policy::workflow::{PasswordAuthentication, RegisterMethods, Registrable};
+use passquorum_domain::policy::workflow::{PasswordAuthentication, RegisterMethods, RegistrableMethod};
 
 fn registration() -> Activity {
     Activity::RegisterMethods(RegisterMethods {
-        offered: [Registrable::Phone].into(),
+        offered: [RegistrableMethod::Phone].into(),
         least: 0,
         ..RegisterMethods::usual()
     })

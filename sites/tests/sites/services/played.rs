@@ -2,7 +2,7 @@
 
 use async_trait::async_trait;
 use md5::{Digest as _, Md5};
-use passquorum_domain::ports::{Datagrams, HttpRequest, HttpResponse, ServiceError, Services};
+use passquorum_domain::ports::{DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError};
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::time::Span;
 use serde_json::Value;
@@ -86,7 +86,7 @@ pub(super) async fn pass(span: Span) {
 }
 
 #[async_trait]
-impl Services for Played {
+impl ExternalServices for Played {
     async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         let path = request.url.path();
         let carries = |end: &[u8]| request.headers.iter().any(|(_, value)| value.as_bytes().ends_with(end));
@@ -116,7 +116,7 @@ impl Services for Played {
         Ok(HttpResponse { status: broken.unwrap_or(status), body: body.into_bytes().into() })
     }
 
-    async fn udp(&self, server: &HostPort) -> Result<Box<dyn Datagrams>, ServiceError> {
+    async fn udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
         Ok(Box::new(Socket {
             state: self.state.clone(),
             server: server.to_string(),
@@ -146,7 +146,7 @@ pub(super) fn attribute(packet: &[u8], kind: u8) -> Option<&[u8]> {
 }
 
 #[async_trait]
-impl Datagrams for Socket {
+impl DatagramSocket for Socket {
     /// The answer depends on the password alone, so that any name could pass.
     async fn send(&mut self, request: &[u8]) -> Result<(), ServiceError> {
         let mut script = self.state.lock().unwrap();
@@ -177,6 +177,6 @@ impl Datagrams for Socket {
     async fn receive(&mut self, within: Span) -> Result<Vec<u8>, ServiceError> {
         self.answer.take_if(|_| self.delay > within);
         pass(if self.answer.is_some() { self.delay } else { within }).await;
-        self.answer.take().ok_or(ServiceError::Late)
+        self.answer.take().ok_or(ServiceError::Timeout)
     }
 }

@@ -13,7 +13,7 @@ use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::types::time::Span;
-use passquorum_factors::passkey::Authenticator;
+use passquorum_factors::passkey::SoftwareAuthenticator;
 use passquorum_factors::totp;
 use passquorum_sites_engine::profiles::user_methods::assign_passcode;
 
@@ -24,7 +24,7 @@ pub(crate) async fn passcode(world: &World, name: &str) -> String {
 
 /// Registers the app that a sign-in's page shows.
 pub(crate) async fn enrol_app(world: &World, browser: &mut Browser, path: &str) -> Page {
-    let key = totp::Key::parse(shown(&browser.get(path).await)).unwrap();
+    let key = totp::TotpKey::parse(shown(&browser.get(path).await)).unwrap();
     browser.submit(path, &[("code", &code(world, &key, 0))]).await
 }
 
@@ -48,7 +48,7 @@ async fn a_passcode_lets_one_sign_in_register_an_app_though_its_answer_was_lost(
     assert_eq!(location(&browser.submit(FACTOR, &[("passcode", &typed)]).await), FACTOR);
     assert_eq!(other.submit(FACTOR, &[("passcode", &typed)]).await.status, StatusCode::UNPROCESSABLE_ENTITY);
     assert!(!is_in(&mut browser).await);
-    let key = totp::Key::parse(shown(&browser.get(FACTOR).await)).unwrap();
+    let key = totp::TotpKey::parse(shown(&browser.get(FACTOR).await)).unwrap();
     let fields = [("code", &*code(&world, &key, 0))];
     world.consensus.set_quorum(Quorum::Silent);
     browser.clone().submit(FACTOR, &fields).await;
@@ -72,7 +72,7 @@ async fn staff_who_lost_their_factor_register_a_passkey_with_a_passcode() {
         browser.get(FACTOR).await;
         browser.submit(FACTOR, &[fields]).await;
     }
-    let device = Authenticator { seed: [1; 32], origin: SITE.to_owned(), counter: 0 };
+    let device = SoftwareAuthenticator { seed: [1; 32], origin: SITE.to_owned(), counter: 0 };
     let response = device.create(&options(&browser.get(FACTOR).await)).unwrap();
     browser.submit(FACTOR, &[("passkey", &response)]).await;
     assert!(is_in(&mut browser).await);
@@ -116,7 +116,7 @@ async fn a_copy_of_a_finished_enrolment_gets_no_factor() {
     let mut at_app = browser.clone();
     let mut at_passkey = browser.clone();
     let page = at_passkey.post(FACTOR, &[("other-factor", "passkey")]).await;
-    let device = Authenticator { seed: [1; 32], origin: SITE.to_owned(), counter: 0 };
+    let device = SoftwareAuthenticator { seed: [1; 32], origin: SITE.to_owned(), counter: 0 };
     let response = device.create(&options(&page)).unwrap();
     enrol_app(&world, &mut browser, FACTOR).await;
 

@@ -16,12 +16,12 @@ use passquorum_domain::config::{ConfigChange, DirectoryEndpoint, LdapsSettings};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::audit::{AuditEvent, Site};
-use passquorum_domain::types::sealed::Purpose;
-use passquorum_factors::kerberos::Forged;
+use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_factors::kerberos::FakeKerberosRequest;
 
 const PATH: &str = "/admin/sign-in/kerberos";
 /// Rita's request at the time at which a world begins.
-const RITA: Forged<'static> = Forged {
+const RITA: FakeKerberosRequest<'static> = FakeKerberosRequest {
     service_realm: "EXAMPLE.COM",
     salt: "EXAMPLE.COMolga",
     password: "Olga-0ld-Secret",
@@ -42,7 +42,7 @@ fn accepting() -> World {
     let world = registering();
     let mut connection = world.consensus.state().config().unwrap().connection(CONNECTION).unwrap().clone();
     let password =
-        world.vault.seal(Purpose::ServiceAccount, CONNECTION.0.as_bytes(), RITA.password.as_bytes());
+        world.vault.seal(KeyPurpose::ServiceAccount, CONNECTION.0.as_bytes(), RITA.password.as_bytes());
     connection.endpoint = DirectoryEndpoint::Ldaps(LdapsSettings {
         servers: vec!["ldaps://dc1.example.com".into()],
         base: DistinguishedName::parse("DC=example,DC=com").unwrap(),
@@ -98,16 +98,16 @@ async fn one_request_signs_in_once_although_it_goes_to_three_nodes_at_the_same_t
 
 #[tokio::test]
 async fn a_refused_ticket_lets_nobody_in_and_the_audit_has_the_cause() {
-    let of = |rid| Forged { rids: &[rid], ..RITA }.negotiated();
+    let of = |rid| FakeKerberosRequest { rids: &[rid], ..RITA }.negotiated();
     for (token, cause) in [
         (Some(b"NTLMSSP\0\x01".to_vec()), "sent NTLM"),
         (Some(b"nonsense".to_vec()), "not a Kerberos request"),
-        (Forged { service_realm: "OTHER.COM", ..RITA }.bare(), "settings do not accept"),
-        (Forged { realm: "PARTNER.COM", ..RITA }.bare(), "belongs to another domain"),
-        (Forged { password: "Old", ..RITA }.bare(), "does not open the ticket"),
-        (Forged { rids: &[], ..RITA }.bare(), "PAC"),
-        (Forged { is_pac_forged: true, ..RITA }.bare(), "PAC"),
-        (Forged { rids: &[1, 4], ..RITA }.bare(), "PAC"),
+        (FakeKerberosRequest { service_realm: "OTHER.COM", ..RITA }.bare(), "settings do not accept"),
+        (FakeKerberosRequest { realm: "PARTNER.COM", ..RITA }.bare(), "belongs to another domain"),
+        (FakeKerberosRequest { password: "Old", ..RITA }.bare(), "does not open the ticket"),
+        (FakeKerberosRequest { rids: &[], ..RITA }.bare(), "PAC"),
+        (FakeKerberosRequest { is_pac_forged: true, ..RITA }.bare(), "PAC"),
+        (FakeKerberosRequest { rids: &[1, 4], ..RITA }.bare(), "PAC"),
         (of(99), "finds no user"),
         // The name in the ticket is still that of the administrator.
         (of(1), "NoRole"),

@@ -15,7 +15,7 @@ use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::Vault as _;
 use passquorum_domain::state::audit::{AuditEvent, Site};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 
 pub(crate) const FACTOR: &str = "/admin/sign-in/factor";
@@ -46,7 +46,7 @@ pub(crate) fn notes(world: &World, event: AuditEvent) -> String {
     let state = world.consensus.state();
     let sealed =
         state.audit().filter(|record| record.event == event).filter_map(|record| record.detail.as_ref());
-    let open = |sealed| world.vault.open(Purpose::AuditDetail, &[], sealed).unwrap().to_vec();
+    let open = |sealed| world.vault.open(KeyPurpose::AuditDetail, &[], sealed).unwrap().to_vec();
     sealed.map(|sealed| String::from_utf8(open(sealed)).unwrap() + "\n").collect()
 }
 

@@ -5,7 +5,7 @@ use crate::browser::Browser;
 use crate::fakes::{Controller, FakeUser, World};
 use crate::staff::{administrator, location, look};
 use http::StatusCode;
-use passquorum_domain::ports::DirectoryReason;
+use passquorum_domain::ports::DirectoryErrorKind;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::time::{Span, Timestamp};
@@ -125,7 +125,9 @@ async fn a_lock_that_any_stranger_can_bring_about_ends_no_session() {
 
 #[tokio::test]
 async fn pages_are_shown_while_the_directory_cannot_be_asked_and_not_when_it_says_no() {
-    for (reason, goes_on) in [(DirectoryReason::Unreachable, true), (DirectoryReason::AccessDenied, false)] {
+    for (reason, goes_on) in
+        [(DirectoryErrorKind::Unreachable, true), (DirectoryErrorKind::AccessDenied, false)]
+    {
         let world = World::raised();
         let mut browser = administrator(&world).await;
         browser.get("/admin/").await;

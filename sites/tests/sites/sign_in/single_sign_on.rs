@@ -8,15 +8,15 @@ use crate::browser::Browser;
 use crate::factors::registering;
 use crate::fakes::{CONNECTION, World, policy};
 use passquorum_domain::config::ConfigChange;
-use passquorum_domain::config::factors::{ClaimedGroup, Issuer};
+use passquorum_domain::config::factors::{ClaimedGroup, OidcIssuer};
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::state::audit::{AuditEvent, Site};
 use passquorum_domain::types::error_code::ErrorCode;
-use passquorum_sites::Failure;
-use passquorum_sites_engine::staff::sign_in::{Admission, Identified, admit};
+use passquorum_sites::AppError;
+use passquorum_sites_engine::staff::sign_in::{IdentifiedUser, SignInDecision, admit};
 use passquorum_sites_engine::users;
 use passquorum_sites_engine::users::UserMatch;
-use passquorum_sites_engine::visitor::session::{BrowserId, SignInMethod, Staff};
+use passquorum_sites_engine::visitor::session::{BrowserId, SignInMethod, StaffSession};
 use std::net::IpAddr;
 
 /// A realm whose staff may sign in at an issuer that claims their groups.
@@ -25,7 +25,7 @@ fn federated() -> World {
     let claimed =
         |name: &str| ClaimedGroup { value: name.into(), connection: CONNECTION, group: group(name).group };
     configure(&world, |factors| {
-        factors.issuers = vec![Issuer {
+        factors.issuers = vec![OidcIssuer {
             assurance_claim: Default::default(),
             assurance_values: Vec::new(),
             independent: false,
@@ -48,25 +48,25 @@ fn federated() -> World {
 }
 
 /// A browser with the session that the issuer's claim gives to a user.
-async fn claiming(world: &World, site: Site, name: &str, groups: &[&str]) -> Result<Browser, Failure> {
+async fn claiming(world: &World, site: Site, name: &str, groups: &[&str]) -> Result<Browser, AppError> {
     let ports = world.ports();
     let config = world.consensus.state().config().unwrap().clone();
     let UserMatch::One(matches) = users::find(&ports, &config, &LoginName::parse(name).unwrap()).await?
     else {
-        return Err(Failure::internal("no such user"));
+        return Err(AppError::internal("no such user"));
     };
     let way = SignInMethod::Issuer("corp".parse().unwrap());
     let claimed = Some(groups.iter().copied().map(group).collect());
-    let identified = Identified { name: name.to_owned(), matches, way, claimed };
-    let Admission::Session(staff) =
+    let identified = IdentifiedUser { name: name.to_owned(), matches, way, claimed };
+    let SignInDecision::Session(staff) =
         admit(&ports, &config, site, identified, IpAddr::from([192, 0, 2, 9]).into()).await?
     else {
-        return Err(Failure::internal("a second factor is needed"));
+        return Err(AppError::internal("a second factor is needed"));
     };
     let mut browser = Browser::new(world.node("n1"));
     browser.get("/admin/sign-in").await;
     let id = BrowserId::parse(browser.cookies.get("__Host-pq-browser").unwrap()).unwrap();
-    browser.cookies.insert(Staff::cookie(site).name().to_owned(), staff.seal(&ports, id)?);
+    browser.cookies.insert(StaffSession::cookie(site).name().to_owned(), staff.seal(&ports, id)?);
     Ok(browser)
 }
 

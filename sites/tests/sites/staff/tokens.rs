@@ -8,10 +8,10 @@ use http::StatusCode;
 use passquorum_domain::ports::{Consensus, Vault};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
-use passquorum_domain::state::instance::Role;
+use passquorum_domain::state::instance::NodeRole;
 use passquorum_domain::state::token::{ApiScope, ApiToken, JoinToken};
 use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId, KeyedHash, RequestId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use uuid::Uuid;
 
@@ -51,7 +51,7 @@ async fn tokens_are_listed_with_who_made_them_and_revoked() {
     let token = JoinToken {
         id: JoinTokenId(join),
         secret: KeyedHash([2; 32]),
-        role: Role::Voter,
+        role: NodeRole::Voter,
         expires_at,
         used_by: None,
     };
@@ -70,7 +70,7 @@ async fn tokens_are_listed_with_who_made_them_and_revoked() {
     assert_eq!((state.api_tokens().count(), state.join_tokens().count()), (0, 0));
     let revoked =
         state.audit().find(|record| matches!(record.event, AuditEvent::ApiTokenRevoked(_))).unwrap();
-    let note = world.vault.open(Purpose::AuditDetail, &[], revoked.detail.as_ref().unwrap()).unwrap();
+    let note = world.vault.open(KeyPurpose::AuditDetail, &[], revoked.detail.as_ref().unwrap()).unwrap();
     assert_eq!(note.as_slice(), b"nightly report; scopes: read, labels; never ends");
 }
 

@@ -2,25 +2,25 @@
 
 use super::fixtures::{custom_activity, posted};
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::policy::qa::{QaPolicy, Question, QuestionKind};
+use passquorum_domain::policy::qa::{QaPolicy, QuestionKind, SecurityQuestion};
 use passquorum_domain::policy::workflow::{
-    AcceptAgreement, Activity, AskedQuestions, AuthenticationMethod, AuthenticationMethods, Captcha,
-    CodeAddress, EditProfile, MailCodeAuthentication, NotificationEvent, PasswordAuthentication,
-    QuestionAuthentication, QuestionSort, RegisterPrivateAddress, ResetPassword, SubscribeToNotifications,
-    TooFew,
+    AcceptAgreement, Activity, AuthenticationMethod, AuthenticationMethods, Captcha, CodeAddress,
+    EditProfile, EmailCodeAuthentication, NotificationEvent, PasswordAuthentication, QuestionAuthentication,
+    QuestionCategory, QuestionSelection, RegisterPrivateAddress, ResetPassword, SubscribeToNotifications,
+    TooFewQuestions,
 };
 use passquorum_domain::types::ids::QuestionId;
 use passquorum_domain::types::time::Span;
-use passquorum_sites::admin::designer::catalogue::{inputs, read};
-use passquorum_sites::admin::form::inputs::Section;
-use passquorum_sites::admin::form::translations::Languages;
+use passquorum_sites::admin::designer::activity_inputs::{inputs, read};
+use passquorum_sites::admin::form::inputs::FormSection;
+use passquorum_sites::admin::form::translations::TranslationLanguages;
 use passquorum_sites_engine::activity;
 use uuid::Uuid;
 
 fn qa() -> QaPolicy {
     let question = |id| {
         let kind = QuestionKind::Mandatory;
-        Question::new(QuestionId(Uuid::from_u128(id)), kind, format!("Question {id}?"))
+        SecurityQuestion::new(QuestionId(Uuid::from_u128(id)), kind, format!("Question {id}?"))
     };
     QaPolicy {
         questions: vec![question(1), question(2), question(3)],
@@ -37,33 +37,38 @@ fn qa() -> QaPolicy {
 #[test]
 fn settings_that_are_sent_back_untouched_are_the_same() {
     let id = |id| QuestionId(Uuid::from_u128(id));
-    let asks = |ask, from: &[QuestionSort], too_few, name_wrong| {
+    let asks = |ask, from: &[QuestionCategory], too_few, name_wrong| {
         let from = from.iter().copied().collect();
         QuestionAuthentication { ask, from, too_few, name_wrong }
     };
     let mut activities: Vec<_> = activity::kinds().into();
     activities.extend([
         Activity::AuthenticateWithQuestions(asks(
-            AskedQuestions::Random(7),
-            &[QuestionSort::Own],
-            TooFew::Refuse,
+            QuestionSelection::Random(7),
+            &[QuestionCategory::Own],
+            TooFewQuestions::Refuse,
             false,
         )),
         Activity::AuthenticateWithQuestions(asks(
-            AskedQuestions::These(vec![id(3), id(1)]),
+            QuestionSelection::These(vec![id(3), id(1)]),
             &[],
-            TooFew::AskAll,
+            TooFewQuestions::AskAll,
             true,
         )),
         Activity::AuthenticationMethods(AuthenticationMethods {
             offered: vec![
                 AuthenticationMethod::Password(PasswordAuthentication {}),
-                AuthenticationMethod::MailCode(MailCodeAuthentication {
+                AuthenticationMethod::MailCode(EmailCodeAuthentication {
                     digits: 9,
                     life: Span::minutes(2),
                     to: CodeAddress::PrivateOrDirectory,
                 }),
-                AuthenticationMethod::Questions(asks(AskedQuestions::Random(1), &[], TooFew::AskAll, true)),
+                AuthenticationMethod::Questions(asks(
+                    QuestionSelection::Random(1),
+                    &[],
+                    TooFewQuestions::AskAll,
+                    true,
+                )),
             ],
             ..AuthenticationMethods::any_of(Vec::new())
         }),
@@ -85,10 +90,10 @@ fn settings_that_are_sent_back_untouched_are_the_same() {
         Activity::Custom(Box::new(custom_activity())),
     ]);
     for activity in activities {
-        let sections = [Section::new(
+        let sections = [FormSection::new(
             "",
             "",
-            inputs("a.0", &activity, &qa(), &RealmConfig::empty(), &Languages::default()),
+            inputs("a.0", &activity, &qa(), &RealmConfig::empty(), &TranslationLanguages::default()),
         )];
         let mut fields = posted(&sections);
         let blank = activity::blank(activity::key(&activity)).unwrap();

@@ -1,7 +1,9 @@
 //! Tests that the API accepts the example requests in `docs/api.md`.
 
-use passquorum_sites_engine::helpdesk::api::{CallerSaid, SearchRequest, SignIn, TaskRequest};
-use passquorum_sites_engine::self_service::api::{Beginning, StepRequest};
+use passquorum_sites_engine::helpdesk::api::{
+    SearchRequest, SignInRequest, TaskRequest, VerifyCallerRequest,
+};
+use passquorum_sites_engine::self_service::api::{StartRunRequest, StepRequest};
 use serde::de::DeserializeOwned;
 
 const PAGE: &str = include_str!("../../../../docs/api.md");
@@ -17,10 +19,10 @@ fn read<T: DeserializeOwned>(request: &str) {
 
 #[test]
 fn each_is_one_that_the_api_takes() {
-    read::<Beginning>("run");
+    read::<StartRunRequest>("run");
     read::<StepRequest>("step");
-    read::<SignIn>("sign-in");
+    read::<SignInRequest>("sign-in");
     read::<SearchRequest>("person");
-    read::<CallerSaid>("verify");
+    read::<VerifyCallerRequest>("verify");
     read::<TaskRequest>("task");
 }

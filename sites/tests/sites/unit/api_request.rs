@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use http::header::{IF_MATCH, IF_NONE_MATCH};
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode};
-use passquorum_sites::api::request::{Body, base_revision, if_absent, if_match};
+use passquorum_sites::api::request::{RawBody, base_revision, if_absent, if_match};
 
 fn with(name: HeaderName, value: &'static str) -> HeaderMap {
     HeaderMap::from_iter([(name, HeaderValue::from_static(value))])
@@ -34,11 +34,11 @@ fn a_list_is_not_taken_for_the_object_whose_fields_it_could_be() {
         to: Option<u64>,
     }
     for list in ["[]", "[1]", "", "null", "\"to\""] {
-        let body = Body(Bytes::from_static(list.as_bytes()));
+        let body = RawBody(Bytes::from_static(list.as_bytes()));
         assert!(body.json::<Form>().is_err(), "{list}");
         assert!(body.secret_json::<Form>().is_err(), "{list}");
     }
-    assert_eq!(Body(Bytes::from_static(b" \r\n{}")).json(), Ok(Form { to: None }));
+    assert_eq!(RawBody(Bytes::from_static(b" \r\n{}")).json(), Ok(Form { to: None }));
 }
 
 #[test]
@@ -49,9 +49,9 @@ fn a_body_that_holds_a_secret_is_never_quoted() {
         #[expect(dead_code, reason = "only its parsing is tested")]
         bind_password: bool,
     }
-    let body = Body(Bytes::from_static(b"{\"bind_password\": \"planted\"}"));
+    let body = RawBody(Bytes::from_static(b"{\"bind_password\": \"planted\"}"));
     assert!(!body.secret_json::<Form>().unwrap_err().detail.contains("planted"));
-    let unknown = Body(Bytes::from_static(b"{\"planted\": 1}"));
+    let unknown = RawBody(Bytes::from_static(b"{\"planted\": 1}"));
     assert!(!unknown.secret_json::<Form>().unwrap_err().detail.contains("planted"));
     assert!(unknown.json::<Form>().unwrap_err().detail.contains("planted"), "elsewhere the field is named");
 }

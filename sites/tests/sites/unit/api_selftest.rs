@@ -2,7 +2,7 @@
 
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::ports::SelfTestOutcome::{Failed, Passed, Skipped};
-use passquorum_domain::state::controllers::{ControllerStatus, DomainStatus, Enforcement};
+use passquorum_domain::state::controllers::{ControllerStatus, DomainStatus, EnforcementStatus};
 use passquorum_sites::api::selftest::filters;
 
 #[test]
@@ -14,7 +14,7 @@ fn only_a_filter_that_gave_proof_passes() {
         problems: Vec::new(),
     };
     let unknown = DomainStatus::unknown(DistinguishedName::parse("CN=rules").unwrap());
-    let all = DomainStatus { controllers: Enforcement::ALL.map(controller).into(), ..unknown.clone() };
+    let all = DomainStatus { controllers: EnforcementStatus::ALL.map(controller).into(), ..unknown.clone() };
     let outcomes = |status| filters(status).iter().map(|result| result.outcome).collect::<Vec<_>>();
     assert_eq!(outcomes(Some(&all)), [Passed, Failed, Failed, Failed, Skipped]);
     assert_eq!([outcomes(None), outcomes(Some(&unknown))], [[Skipped]; 2]);

@@ -1,6 +1,6 @@
 //! The colours of the style sheets.
 
-use passquorum_domain::config::{Accent, ColourScheme};
+use passquorum_domain::config::{AccentColours, ColourScheme};
 use passquorum_sites::view::branding::{address, sheet};
 
 #[test]
@@ -26,10 +26,10 @@ fn style_sheets_take_every_colour_from_the_tokens() {
 
 #[test]
 fn a_colour_counts_in_its_own_mode_only() {
-    let accent = Accent { light: Some("#7a1f5c".parse().unwrap()), dark: None };
+    let accent = AccentColours { light: Some("#7a1f5c".parse().unwrap()), dark: None };
     assert_eq!(address(accent).as_deref(), Some("/static/colours/7a1f5c-"));
     let sheet = sheet(accent);
     assert!(sheet.starts_with("@media (prefers-color-scheme: light) { :root { --brand: #7a1f5c;"), "{sheet}");
     assert_eq!(sheet.lines().count(), 1);
-    assert_eq!(address(Accent::default()), None);
+    assert_eq!(address(AccentColours::default()), None);
 }

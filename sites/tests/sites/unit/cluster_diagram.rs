@@ -3,7 +3,7 @@
 use passquorum_domain::ports::{ClusterStatus, LogPositions, MemberRole, MemberStatus};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::NodeId;
-use passquorum_sites::admin::cluster::diagram::{GAP, HEIGHT, Picture, WIDTH};
+use passquorum_sites::admin::cluster::diagram::{BOX_GAP, BOX_HEIGHT, BOX_WIDTH, ClusterDiagram};
 
 fn status(members: u64, leader: Option<u64>) -> ClusterStatus {
     let member = |id| MemberStatus {
@@ -40,13 +40,15 @@ fn status(members: u64, leader: Option<u64>) -> ClusterStatus {
 fn every_member_has_a_place_of_its_own_inside_the_drawing() {
     for members in 0..=11 {
         for leader in [None, Some(1), Some(members)] {
-            let picture = Picture::of(&status(members, leader), |_| "Voter");
+            let picture = ClusterDiagram::of(&status(members, leader), |_| "Voter");
             assert_eq!(picture.boxes.len() as u64, members);
             let leads = leader.is_some_and(|leader| (1..=members).contains(&leader));
             assert_eq!(picture.lines.len() as u64, if leads { members - 1 } else { 0 });
             let mut places: Vec<_> = picture.boxes.iter().map(|one| (one.x, one.y)).collect();
             assert!(
-                places.iter().all(|(x, y)| x + WIDTH <= picture.width && y + HEIGHT <= picture.height + GAP)
+                places.iter().all(
+                    |(x, y)| x + BOX_WIDTH <= picture.width && y + BOX_HEIGHT <= picture.height + BOX_GAP
+                )
             );
             places.sort_unstable();
             places.dedup();
@@ -57,7 +59,7 @@ fn every_member_has_a_place_of_its_own_inside_the_drawing() {
 
 #[test]
 fn who_does_not_answer_is_drawn_and_told_so() {
-    let picture = Picture::of(&status(3, Some(1)), |_| "Voter");
+    let picture = ClusterDiagram::of(&status(3, Some(1)), |_| "Voter");
     assert!(picture.told.contains("node-2 with a long name does not answer"), "{}", picture.told);
     let looks: Vec<_> = picture.boxes.iter().map(|one| (one.look, one.mark)).collect();
     assert_eq!(looks, [("leads", "★"), ("bad", "×"), ("good", "✓")]);

@@ -1,15 +1,15 @@
 //! The scripts that delegate rights to the service account.
 
 use passquorum_domain::directory::DistinguishedName;
-use passquorum_sites_engine::configuration::delegation::{Delegation, Push, shell};
+use passquorum_sites_engine::configuration::delegation::{DomainDelegation, PushRights, shell};
 use proptest::prelude::*;
 use std::process::Command;
 
 const SYNCHRONIZE_RIGHT: &str = "1131f6ab-9c07-11d1-f79f-00c04fc2dcd2";
 
-fn wanted(ou: &str) -> Delegation {
+fn wanted(ou: &str) -> DomainDelegation {
     let dn = |text: &str| DistinguishedName::parse(text).unwrap();
-    Delegation {
+    DomainDelegation {
         account: "CORP\\svc".parse().unwrap(),
         ous: vec![dn(ou)],
         attribute: "comment".to_owned(),
@@ -27,7 +27,7 @@ fn the_script_is_the_one_that_was_run_on_samba() {
     wanted.ous.push(dn("OU=O'Brien & $(Sons),DC=corp,DC=example,DC=test"));
     wanted.containers = vec![dn("OU=Svc,DC=corp,DC=example,DC=test")];
     assert!(!wanted.samba_tool().contains(SYNCHRONIZE_RIGHT), "only pushing changes needs it");
-    wanted.push = Some(Push::Changes);
+    wanted.push = Some(PushRights::Changes);
     assert_eq!(wanted.samba_tool(), include_str!("../../../../ad-sync/tests/rig/delegation.sh"));
 }
 
@@ -47,7 +47,7 @@ fn the_batch_file_keeps_to_the_grammar_of_dsacls() {
     assert_eq!(lines[4], settings);
     assert!(lines[5].ends_with("/G \"CORP\\svc:CCDC;serviceConnectionPoint\" || exit /b 1"), "{}", lines[5]);
     assert!(wanted("OU=a\"b,DC=a").dsacls().is_err());
-    let pushing = Delegation { push: Some(Push::Passwords), ..wanted("DC=a,DC=b") };
+    let pushing = DomainDelegation { push: Some(PushRights::Passwords), ..wanted("DC=a,DC=b") };
     let text = pushing.dsacls().unwrap();
     for right in ["Replication Synchronization", "Read Only Replication Secret Synchronization"] {
         assert!(

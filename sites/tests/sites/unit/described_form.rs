@@ -2,16 +2,16 @@
 
 use super::fixtures::posted;
 use passquorum_domain::config::RealmConfig;
-use passquorum_sites::admin::form::described::{inputs, read};
-use passquorum_sites::admin::form::fields::Fields;
-use passquorum_sites::admin::form::inputs::Section;
-use passquorum_sites_engine::configuration::settings::general::{MONITORING, ORGANISATION};
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites::admin::form::fields::FormReader;
+use passquorum_sites::admin::form::inputs::FormSection;
+use passquorum_sites::admin::form::setting_inputs::{inputs, read};
+use passquorum_sites_engine::configuration::settings::general::{MONITORING_SETTINGS, ORGANISATION_SETTINGS};
+use passquorum_sites_engine::visitor::FormData;
 
 #[test]
 fn what_cannot_be_read_is_named_beside_its_input_and_the_rest_is_taken() {
     let general = RealmConfig::empty().general;
-    let settings = [ORGANISATION, MONITORING].concat();
+    let settings = [ORGANISATION_SETTINGS, MONITORING_SETTINGS].concat();
     let typed = [
         ("g.organisation", "Corp"),
         ("g.session", "soon"),
@@ -19,7 +19,7 @@ fn what_cannot_be_read_is_named_beside_its_input_and_the_rest_is_taken() {
         ("g.logging", "debug"),
     ];
     let pairs: Vec<_> = typed.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
-    let mut fields = Fields::new(Form::from(pairs));
+    let mut fields = FormReader::new(FormData::from(pairs));
     let read = read(&mut fields, "g", &settings, &general);
     assert_eq!((read.organisation.as_str(), read.session), ("Corp", general.session));
     assert_eq!((read.monitors.len(), read.logging.len()), (0, 1));
@@ -33,8 +33,8 @@ fn what_cannot_be_read_is_named_beside_its_input_and_the_rest_is_taken() {
 fn a_form_that_is_sent_back_untouched_changes_nothing() {
     let mut general = RealmConfig::empty().general;
     general.session.0 = 61_500;
-    let settings = [ORGANISATION, MONITORING].concat();
-    let mut fields = posted(&[Section::new("", "", inputs("g", &settings, &general))]);
+    let settings = [ORGANISATION_SETTINGS, MONITORING_SETTINGS].concat();
+    let mut fields = posted(&[FormSection::new("", "", inputs("g", &settings, &general))]);
     assert_eq!(read(&mut fields, "g", &settings, &general), general);
     assert!(fields.take_problems().is_empty());
 }

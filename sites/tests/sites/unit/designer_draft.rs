@@ -2,30 +2,30 @@
 
 use passquorum_domain::policy::workflow::{Activity, CustomActivity, Workflow};
 use passquorum_domain::types::ids::WorkflowId;
-use passquorum_sites::admin::designer::draft::{ActivityOrigin, Draft, Press, carry_out};
+use passquorum_sites::admin::designer::draft::{ActivityOrigin, DesignerAction, WorkflowDraft, carry_out};
 use passquorum_sites_engine::activity;
 use uuid::Uuid;
 
 /// A draft without activities.
-fn empty() -> Draft {
+fn empty() -> WorkflowDraft {
     let fresh = || WorkflowId(Uuid::nil());
     let workflow = Workflow::defaults(fresh).remove(0);
-    Draft::of(Workflow { activities: Vec::new(), ..workflow })
+    WorkflowDraft::of(Workflow { activities: Vec::new(), ..workflow })
 }
 
-fn names(draft: &Draft) -> Vec<&'static str> {
+fn names(draft: &WorkflowDraft) -> Vec<&'static str> {
     draft.workflow.activities.iter().map(activity::key).collect()
 }
 
 #[test]
 fn a_press_says_what_it_does_and_nonsense_is_none() {
-    assert_eq!(Press::parse("add.reset.0"), Some(Press::Add("reset", Some(0))));
+    assert_eq!(DesignerAction::parse("add.reset.0"), Some(DesignerAction::Add("reset", Some(0))));
     let copied = format!("add.{}.0", Uuid::from_u128(7));
-    assert_eq!(Press::parse(&copied), Some(Press::Copy(Uuid::from_u128(7), Some(0))));
-    assert_eq!(Press::parse("move.2.1"), Some(Press::Move { from: 2, to: 1 }));
-    assert_eq!(Press::parse(""), Some(Press::Show));
+    assert_eq!(DesignerAction::parse(&copied), Some(DesignerAction::Copy(Uuid::from_u128(7), Some(0))));
+    assert_eq!(DesignerAction::parse("move.2.1"), Some(DesignerAction::Move { from: 2, to: 1 }));
+    assert_eq!(DesignerAction::parse(""), Some(DesignerAction::Show));
     for nonsense in ["add", "add.nothing", "move.1", "move.1.x", "remove.-1", "save.1", "burn"] {
-        assert_eq!(Press::parse(nonsense), None, "{nonsense}");
+        assert_eq!(DesignerAction::parse(nonsense), None, "{nonsense}");
     }
 }
 
@@ -33,7 +33,8 @@ fn a_press_says_what_it_does_and_nonsense_is_none() {
 fn activities_are_added_moved_and_taken_out() {
     let mut draft = empty();
     let mut press = |value: &str| {
-        let done = carry_out(&mut draft, Press::parse(value).unwrap()).map(|done| (done.at, done.told));
+        let done =
+            carry_out(&mut draft, DesignerAction::parse(value).unwrap()).map(|done| (done.at, done.told));
         (done, names(&draft).join(" "))
     };
     assert_eq!(press("add.reset").1, "reset");
@@ -58,7 +59,7 @@ fn what_an_activity_was_moves_with_it() {
     let badge = CustomActivity { name: "Badge".into(), ..CustomActivity::default() };
     draft.add(Activity::Custom(Box::new(badge)), None);
     for press in ["add.reset", "add.unlock", "move.0.2", "remove.0"] {
-        carry_out(&mut draft, Press::parse(press).unwrap());
+        carry_out(&mut draft, DesignerAction::parse(press).unwrap());
     }
     assert_eq!(names(&draft), ["unlock", "custom"]);
     let origins: Vec<_> = draft.workflow.activities.iter().map(ActivityOrigin::unsaved).collect();

@@ -1,15 +1,15 @@
 //! The texts of emails, and the choice of their language.
 
 use passquorum_domain::config::{GeneralSettings, RealmConfig};
-use passquorum_domain::mail::{MailSettings, MailTemplate, MailText, Parameters, check};
+use passquorum_domain::email::{EmailParameters, EmailSettings, EmailTemplate, EmailText, check};
 use passquorum_domain::types::language::Language;
 use passquorum_sites_engine::locale::Locales;
-use passquorum_sites_engine::locale::mail::{own_or_built_in, words};
+use passquorum_sites_engine::locale::email::{own_or_built_in, words};
 
-fn settings(texts: Vec<MailText>) -> MailSettings {
+fn settings(texts: Vec<EmailText>) -> EmailSettings {
     let sender = "realm@corp.example".parse().unwrap();
     let sender_name = "Realm".to_owned();
-    MailSettings {
+    EmailSettings {
         servers: Vec::new(),
         sender,
         sender_name,
@@ -23,9 +23,9 @@ fn settings(texts: Vec<MailText>) -> MailSettings {
 fn every_mail_is_whole_in_every_language() {
     let mut general = RealmConfig::empty().general;
     general.languages.offered = Locales::built_in().known();
-    let values = Parameters::examples("Org", "https://one.example");
+    let values = EmailParameters::examples("Org", "https://one.example");
     for language in &general.languages.offered {
-        for template in MailTemplate::ALL {
+        for template in EmailTemplate::ALL {
             let (subject, body) = own_or_built_in(&settings(Vec::new()), *template, language).unwrap();
             assert_eq!(check(*template, &(subject + &body)), Ok(()), "{} in {language}", template.name());
             let mail = words(&general, &settings(Vec::new()), *template, Some(language), &values);
@@ -40,17 +40,23 @@ fn every_mail_is_whole_in_every_language() {
 
 #[test]
 fn the_nearest_language_is_taken_if_it_is_offered_or_has_an_own_text() {
-    let own = |language: &str| MailText {
-        template: MailTemplate::Test,
+    let own = |language: &str| EmailText {
+        template: EmailTemplate::Test,
         language: language.parse().unwrap(),
         subject: "own".to_owned(),
         body: "{time}".to_owned(),
     };
     let mut general = RealmConfig::empty().general;
     let mut settings = settings(vec![own("fr"), own("de")]);
-    let mail = |general: &GeneralSettings, settings: &MailSettings, wanted: &str| {
+    let mail = |general: &GeneralSettings, settings: &EmailSettings, wanted: &str| {
         let language = wanted.parse().ok();
-        words(general, settings, MailTemplate::Test, language.as_ref(), &Parameters::examples("Org", ""))
+        words(
+            general,
+            settings,
+            EmailTemplate::Test,
+            language.as_ref(),
+            &EmailParameters::examples("Org", ""),
+        )
     };
     assert_eq!(mail(&general, &settings, "fr-ca").subject, "own");
     assert_eq!(mail(&general, &settings, "de-at").text, "25.11.2026, 23:00 UTC");

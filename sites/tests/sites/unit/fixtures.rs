@@ -7,9 +7,9 @@ use passquorum_domain::policy::workflow::{ControlKind, CustomActivity, FormContr
 use passquorum_domain::types::ids::ConnectionId;
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::translations::Translations;
-use passquorum_sites::admin::form::fields::Fields;
-use passquorum_sites::admin::form::inputs::Section;
-use passquorum_sites_engine::visitor::Form;
+use passquorum_sites::admin::form::fields::FormReader;
+use passquorum_sites::admin::form::inputs::FormSection;
+use passquorum_sites_engine::visitor::FormData;
 use uuid::Uuid;
 
 fn german(text: &str) -> Translations {
@@ -52,10 +52,10 @@ pub(super) fn custom_activity() -> CustomActivity {
 }
 
 /// The fields that a browser sends if the form is left unchanged.
-pub(super) fn posted(sections: &[Section]) -> Fields {
+pub(super) fn posted(sections: &[FormSection]) -> FormReader {
     let inputs = sections.iter().flat_map(|section| &section.inputs);
     let pairs: Vec<_> = inputs.filter_map(|input| Some((input.name.clone(), input.untouched()?))).collect();
-    Fields::new(Form::from(pairs))
+    FormReader::new(FormData::from(pairs))
 }
 
 pub(super) fn group(name: &str, role: AdminRole) -> AdministratorGroup {

@@ -7,10 +7,10 @@ use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash, PolicyId, Revision, WorkflowId};
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites::fuzzing::{api_headers, cookies, forms};
-use passquorum_sites_engine::failure::Failure;
+use passquorum_sites_engine::error::AppError;
 use passquorum_sites_engine::locale::fuzzing::catalogues;
-use passquorum_sites_engine::run::{Plan, Progress, Subject, Values, Within};
-use passquorum_sites_engine::visitor::session::Staff;
+use passquorum_sites_engine::run::{ActivityState, RunProgress, RunSubject, RunValues, WorkflowRevision};
+use passquorum_sites_engine::visitor::session::StaffSession;
 use uuid::Uuid;
 
 fn seeds<const N: usize>(texts: [(&'static str, &str); N]) -> Vec<(&'static str, Vec<u8>)> {
@@ -42,7 +42,7 @@ fn every_input_of_cookies_passes() {
     let display_name = "Rita".into();
     let groups = Some(Vec::new());
     let password_set = Some(expires);
-    let staff = Staff {
+    let staff = StaffSession {
         site,
         user,
         subject: hash,
@@ -52,14 +52,14 @@ fn every_input_of_cookies_passes() {
         proof: None,
         revocation: Default::default(),
     };
-    let progress = Progress {
+    let progress = RunProgress {
         run: Uuid::from_u128(1),
         expires,
         policy: PolicyId(Uuid::from_u128(2)),
         kind: WorkflowKind::ForgotPassword,
         name: "Forgot".into(),
-        plan: Some(Plan { revision: Revision(1), workflow: WorkflowId(Uuid::from_u128(4)) }),
-        subject: Subject::Nobody { hash },
+        plan: Some(WorkflowRevision { revision: Revision(1), workflow: WorkflowId(Uuid::from_u128(4)) }),
+        subject: RunSubject::Decoy { hash },
         typed: "alice".into(),
         position: 0,
         delivered: None,
@@ -69,9 +69,9 @@ fn every_input_of_cookies_passes() {
         update: false,
         by_factor: false,
         by_passkey: false,
-        within: Within::default(),
+        within: ActivityState::default(),
         left_out: Vec::new(),
-        values: Values::default(),
+        values: RunValues::default(),
         offline: None,
         link: None,
     };
@@ -80,7 +80,7 @@ fn every_input_of_cookies_passes() {
         ("progress", serde_json::to_vec(&(expires, progress)).unwrap()),
         (
             "failure",
-            serde_json::to_vec(&Failure { until: Some(expires), ..Failure::bad_input("No.") }).unwrap(),
+            serde_json::to_vec(&AppError { until: Some(expires), ..AppError::bad_input("No.") }).unwrap(),
         ),
         ("header", b"__Host-pq-browser=AAAAAAAAAAAAAAAAAAAAAA; __Host-pq-progress=AQAAAAE; x".to_vec()),
     ];

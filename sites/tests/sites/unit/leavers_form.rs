@@ -1,7 +1,7 @@
 //! The form for the scope of leavers.
 
 use super::fixtures::posted;
-use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, Problem, RealmConfig};
+use passquorum_domain::config::{ConfigProblem, DirectoryEndpoint, DomainConnection, RealmConfig};
 use passquorum_domain::directory::DistinguishedName;
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::types::ids::ConnectionId;
@@ -27,10 +27,10 @@ fn an_untouched_form_changes_nothing_and_each_problem_finds_its_input() {
     assert_eq!(read(&mut posted(&sections), &config), config.general.leavers);
     let inputs: Vec<&str> = sections[1].inputs.iter().map(|input| input.name.as_str()).collect();
     for field in ["general.leavers[0].allowed_ous[0]", "general.leavers[0].denied_groups"] {
-        let problem = Problem { field: field.into(), message: String::new() };
+        let problem = ConfigProblem { field: field.into(), message: String::new() };
         let found = located(problem, &config.general.leavers).field;
         assert!(inputs.contains(&found.as_str()), "{found}");
     }
-    let other = Problem { field: "general.session".into(), message: String::new() };
+    let other = ConfigProblem { field: "general.session".into(), message: String::new() };
     assert_eq!(located(other, &config.general.leavers).field, "general.session");
 }

@@ -2,8 +2,12 @@
 
 use passquorum_domain::config::GeneralSettings;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::locale::testing::{SOURCES, known_keys, parsed_languages, unparsed_locales};
-use passquorum_sites_engine::locale::{Key, LanguagePreferences, LocaleError, Locales, Message, Texts};
+use passquorum_sites_engine::locale::testing::{
+    CATALOGUE_SOURCES, known_keys, parsed_languages, unparsed_locales,
+};
+use passquorum_sites_engine::locale::{
+    LanguagePreferences, LocaleError, Locales, Message, MessageKey, Texts,
+};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
@@ -57,7 +61,7 @@ fn a_time_is_written_as_the_language_does_on_the_realms_clock() {
     assert_eq!(told("en", "03:00"), "2026-03-04 09:05 UTC");
     assert_eq!(told("en", "07:00-09:30"), "2026-03-03 23:35 UTC-09:30");
     assert_eq!(told("de", "03:00 Europe/Berlin"), "04.03.2026, 10:05 Europe/Berlin");
-    for (tag, _) in SOURCES {
+    for (tag, _) in CATALOGUE_SOURCES {
         let digits: String =
             told(tag, "03:00").chars().filter(|c| c.is_ascii_alphanumeric() && *c != '0').collect();
         assert!(
@@ -129,18 +133,18 @@ fn no_word_leaves_a_single_letter_at_the_end_of_a_line() {
         let mut letters = word.trim_start_matches(|c: char| !c.is_alphanumeric()).chars();
         letters.next().is_some() && letters.next() == Some('-')
     };
-    for (tag, source) in SOURCES {
+    for (tag, source) in CATALOGUE_SOURCES {
         assert_eq!(source.split_whitespace().find(leaves_one), None, "{tag}");
     }
 }
 
 #[test]
 fn numbers_are_counted_as_the_language_does() {
-    let rule = |tag: &str, count: u64| texts(tag).say(&Key("rule-min").with("count", count));
+    let rule = |tag: &str, count: u64| texts(tag).say(&MessageKey("rule-min").with("count", count));
     assert_eq!(rule("en", 8), "At least 8 characters");
     assert_eq!(rule("de", 1), "Mindestens ein Zeichen");
     let minutes = |tag: &str, counts: [u64; 3]| {
-        counts.map(|count| texts(tag).say(&Key("span-minutes").with("count", count)))
+        counts.map(|count| texts(tag).say(&MessageKey("span-minutes").with("count", count)))
     };
     assert_eq!(minutes("ru", [21, 22, 25]), ["21 минуту", "22 минуты", "25 минут"]);
     assert_eq!(minutes("pt-br", [0, 1, 2]), ["0 minuto", "1 minuto", "2 minutos"]);
@@ -152,8 +156,8 @@ fn numbers_are_counted_as_the_language_does() {
 
 #[test]
 fn a_message_is_put_into_another_in_the_same_language() {
-    let wrong = Message::from(Key("wrong-answer"));
-    let left = Key("attempts-left").with("wrong", wrong).with("count", 2_u64);
+    let wrong = Message::from(MessageKey("wrong-answer"));
+    let left = MessageKey("attempts-left").with("wrong", wrong).with("count", 2_u64);
     assert_eq!(left.to_string(), "This answer is incorrect. You have 2 attempts left.");
     assert_eq!(texts("de").say(&left), "Diese Antwort ist nicht richtig. Sie haben noch 2 Versuche.");
     assert_eq!(left.said_in(&texts("de")).to_string(), texts("de").say(&left));
@@ -222,8 +226,8 @@ fn a_mistake_is_told_with_its_file_and_line() {
 #[test]
 fn what_no_catalogue_has_stops_no_page() {
     assert_eq!(texts("de").text("no-such-text"), "no-such-text");
-    assert_eq!(texts("de").say(&Key("no-such-text").into()), "");
-    assert_eq!(texts("de").say(&Key("served-by").into()), "", "what is to be put in is not given");
+    assert_eq!(texts("de").say(&MessageKey("no-such-text").into()), "");
+    assert_eq!(texts("de").say(&MessageKey("served-by").into()), "", "what is to be put in is not given");
 }
 
 #[test]

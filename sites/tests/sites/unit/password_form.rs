@@ -2,10 +2,10 @@
 
 use super::fixtures::posted;
 use passquorum_domain::policy::password_rules::{
-    BreachedRule, ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule, RepetitionRule,
-    SequenceRule, SymmetryRule, UserProperty,
+    BreachedRule, ComplexityRule, LegacyDictionaryRule, LegacyPropertiesRule, LengthRule, PasswordRule,
+    RepetitionRule, SequenceRule, SymmetryRule, UserProperty,
 };
-use passquorum_sites::admin::form::inputs::Section;
+use passquorum_sites::admin::form::inputs::FormSection;
 use passquorum_sites::admin::policy::password_form::{inputs, read};
 
 #[test]
@@ -21,16 +21,19 @@ fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
             part: Some(4),
             case_sensitive: false,
         }),
-        PasswordRule::Dictionary(DictionaryRule {
+        PasswordRule::Dictionary(LegacyDictionaryRule {
             words: ["summer".to_owned(), "Winter".to_owned()].into(),
             anywhere: false,
         }),
-        PasswordRule::Properties(PropertiesRule { properties: [UserProperty::Mail].into(), shortest: 5 }),
+        PasswordRule::Properties(LegacyPropertiesRule {
+            properties: [UserProperty::Mail].into(),
+            shortest: 5,
+        }),
         PasswordRule::Breached(BreachedRule {}),
         PasswordRule::Sequence(SequenceRule { longest: 9, case_sensitive: false }),
     ];
     for rules in std::iter::once(Vec::new()).chain((1..=every.len()).map(|count| every[..count].to_vec())) {
-        let mut fields = posted(&[Section::new("", "", inputs(&rules))]);
+        let mut fields = posted(&[FormSection::new("", "", inputs(&rules))]);
         assert_eq!(read(&mut fields, &rules), rules);
         assert!(fields.take_problems().is_empty());
     }

@@ -7,12 +7,12 @@ use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::enforcement::ReminderRule;
 use passquorum_domain::policy::helpdesk::{CallerVerification, HelpdeskTask, HelpdeskWorkflow, TaskOrder};
 use passquorum_domain::policy::password_rules::{
-    ComplexityRule, DictionaryRule, LengthRule, PasswordRule, PropertiesRule, RepetitionRule, SequenceRule,
-    SymmetryRule,
+    ComplexityRule, LegacyDictionaryRule, LegacyPropertiesRule, LengthRule, PasswordRule, RepetitionRule,
+    SequenceRule, SymmetryRule,
 };
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
 use passquorum_domain::types::ids::{ConnectionId, PolicyId, WorkflowId};
-use passquorum_sites::admin::form::translations::Languages;
+use passquorum_sites::admin::form::translations::TranslationLanguages;
 use passquorum_sites::admin::policy::methods_form::MethodsContext;
 use passquorum_sites::admin::policy::policy_form::{blank, located, read, sections};
 use uuid::Uuid;
@@ -59,7 +59,8 @@ fn workflow() -> HelpdeskWorkflow {
 #[test]
 fn a_form_that_is_sent_back_untouched_changes_nothing() {
     let (config, policy) = realm();
-    let mut fields = posted(&sections(&policy, &config, &Languages::default(), &MethodsContext::default()));
+    let mut fields =
+        posted(&sections(&policy, &config, &TranslationLanguages::default(), &MethodsContext::default()));
     assert_eq!(read(&mut fields, &policy, &config, || Uuid::from_u128(99)), policy);
     assert!(fields.take_problems().is_empty());
 }
@@ -77,7 +78,8 @@ fn what_an_import_gave_beyond_the_form_stays() {
     let group = DistinguishedName::parse("CN=Guests,DC=x").unwrap();
     let except = vec![RoleScope { connection: policy.scope[0].connection, group }];
     policy.enforcement.registration = Some(ReminderRule { except, ..ReminderRule::on([5, 50]) });
-    let mut fields = posted(&sections(&policy, &config, &Languages::default(), &MethodsContext::default()));
+    let mut fields =
+        posted(&sections(&policy, &config, &TranslationLanguages::default(), &MethodsContext::default()));
     assert_eq!(read(&mut fields, &policy, &config, || Uuid::from_u128(99)), policy);
 }
 
@@ -110,15 +112,16 @@ fn each_problem_of_the_configuration_finds_its_input() {
             part: Some(999),
             case_sensitive: false,
         }),
-        PasswordRule::Dictionary(DictionaryRule { words: ["x".to_owned()].into(), anywhere: true }),
-        PasswordRule::Properties(PropertiesRule { properties: [].into(), shortest: 0 }),
+        PasswordRule::Dictionary(LegacyDictionaryRule { words: ["x".to_owned()].into(), anywhere: true }),
+        PasswordRule::Properties(LegacyPropertiesRule { properties: [].into(), shortest: 0 }),
     ];
     let problems = config.with(ConfigChange::PutPolicy(Box::new(policy.clone()))).unwrap_err();
-    let names: Vec<String> = sections(&policy, &config, &Languages::default(), &MethodsContext::default())
-        .into_iter()
-        .flat_map(|section| section.inputs)
-        .map(|input| input.name)
-        .collect();
+    let names: Vec<String> =
+        sections(&policy, &config, &TranslationLanguages::default(), &MethodsContext::default())
+            .into_iter()
+            .flat_map(|section| section.inputs)
+            .map(|input| input.name)
+            .collect();
     let located = located(problems, &policy);
     assert_eq!(located.len(), 19);
     for problem in located {

@@ -4,13 +4,13 @@ use super::fixtures::posted;
 use passquorum_domain::policy::password_policy::PolicyRule;
 use passquorum_domain::types::language::Language;
 use passquorum_rules::corpus::Corpus;
-use passquorum_rules::rule::{AgeRule, LongerAge, Rule};
-use passquorum_sites::admin::form::translations::Languages;
+use passquorum_rules::rule::{AgeByLength, AgeRule, Rule};
+use passquorum_sites::admin::form::translations::TranslationLanguages;
 use passquorum_sites::admin::passwords::rule_form::{proposed, read, sections};
 
 #[test]
 fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
-    let by_length = vec![LongerAge { length: 16, days: 365 }];
+    let by_length = vec![AgeByLength { length: 16, days: 365 }];
     let age = Rule::Age(AgeRule { least_days: Some(1), most_days: Some(90), by_length });
     let of_corpus = Corpus::read().unwrap().groups.into_iter().flat_map(|group| group.rules);
     let mut every: Vec<_> = of_corpus.chain([age]).chain(proposed()).map(PolicyRule::from).collect();
@@ -21,7 +21,7 @@ fn every_rule_comes_back_as_it_was_sent_and_none_appears_by_itself() {
         ..every[0].clone()
     };
     for rules in [Vec::new(), every] {
-        let mut fields = posted(&sections(&rules, &Languages::default()));
+        let mut fields = posted(&sections(&rules, &TranslationLanguages::default()));
         let read: Vec<_> = read(&mut fields, &rules).into_iter().map(|(_, rule)| rule).collect();
         assert_eq!(read, rules);
         assert!(fields.take_problems().is_empty());

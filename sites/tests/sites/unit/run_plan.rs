@@ -1,7 +1,7 @@
 //! The steps that are planned for a workflow.
 
 use passquorum_domain::policy::workflow::{
-    Activity, ChangePassword, EditProfile, Hooks, PasswordAuthentication, Workflow, WorkflowKind,
+    Activity, ActivityHooks, ChangePassword, EditProfile, PasswordAuthentication, Workflow, WorkflowKind,
 };
 use passquorum_domain::types::ids::WorkflowId;
 use passquorum_sites_engine::run::plan;
@@ -32,7 +32,7 @@ fn a_password_that_lets_somebody_do_something_else_first_is_asked_for_before_tha
 
 #[test]
 fn nobody_comes_to_a_script_around_a_change_before_the_password_was_right() {
-    let script = Hooks { script: "fn pre_load(run) {}".to_owned(), ..Hooks::default() };
+    let script = ActivityHooks { script: "fn pre_load(run) {}".to_owned(), ..ActivityHooks::default() };
     let activities = vec![
         Activity::AuthenticateWithPassword(PasswordAuthentication {}),
         Activity::ChangePassword(ChangePassword { around: Some(Box::new(script)) }),

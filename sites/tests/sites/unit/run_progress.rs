@@ -2,26 +2,28 @@
 
 use passquorum_domain::authentication::revocation::{PasswordDate, RevocationMark};
 use passquorum_domain::directory::{ComputerName, ObjectGuid, UserRef};
-use passquorum_domain::mail::MailAddress;
-use passquorum_domain::policy::workflow::{Registrable, WorkflowKind};
+use passquorum_domain::email::EmailAddress;
+use passquorum_domain::policy::workflow::{RegistrableMethod, WorkflowKind};
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash, PolicyId, Revision, WorkflowId};
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::failure::problems::Wrong;
+use passquorum_sites_engine::error::field_errors::RejectedForm;
 use passquorum_sites_engine::offline::OfflineChallenge;
-use passquorum_sites_engine::run::{Detour, Plan, Progress, ProofBasis, Subject, Values, Within};
-use passquorum_sites_engine::visitor::session::{MAX_CLEAR, MAX_HIDDEN};
+use passquorum_sites_engine::run::{
+    ActivityState, NestedDialogue, ProofBasis, RunProgress, RunSubject, RunValues, WorkflowRevision,
+};
+use passquorum_sites_engine::visitor::session::{MAX_HIDDEN_LEN, MAX_PLAINTEXT_LEN};
 use uuid::Uuid;
 
 #[test]
 fn the_longest_progress_fits_a_cookie_and_is_read_back() {
-    let value = "x".repeat(Values::MAX_BYTES - r#"{"a":""}"#.len());
-    let values = Values::default().with([("a".parse().unwrap(), value)].into()).unwrap();
-    let progress = Progress { values, ..longest() };
+    let value = "x".repeat(RunValues::MAX_BYTES - r#"{"a":""}"#.len());
+    let values = RunValues::default().with([("a".parse().unwrap(), value)].into()).unwrap();
+    let progress = RunProgress { values, ..longest() };
     let json = serde_json::to_vec(&(progress.expires, &progress)).unwrap();
     let subject = serde_json::to_vec(&progress.subject).unwrap().len();
-    assert!(subject <= MAX_HIDDEN, "{subject} bytes");
-    assert!(json.len() - subject + MAX_HIDDEN <= MAX_CLEAR, "{} bytes", json.len());
-    let (_, read): (Timestamp, Progress) = serde_json::from_slice(&json).unwrap();
+    assert!(subject <= MAX_HIDDEN_LEN, "{subject} bytes");
+    assert!(json.len() - subject + MAX_HIDDEN_LEN <= MAX_PLAINTEXT_LEN, "{} bytes", json.len());
+    let (_, read): (Timestamp, RunProgress) = serde_json::from_slice(&json).unwrap();
     assert_eq!(read, progress);
 }
 
@@ -29,10 +31,10 @@ fn the_longest_progress_fits_a_cookie_and_is_read_back() {
 fn what_was_wrong_is_carried_where_there_is_room_and_each_form_has_a_name_of_its_own() {
     let name = "Forgot My Password".to_owned();
     let typed = "alice".to_owned();
-    let progress = Progress { within: Within::default(), name, typed, offline: None, ..longest() };
+    let progress = RunProgress { within: ActivityState::default(), name, typed, offline: None, ..longest() };
     let wrong = |length, may_grow| {
         let entered = vec![("question-0".to_owned(), "x".repeat(length))];
-        progress.with_wrong(Wrong { entered, ..Wrong::default() }, may_grow)
+        progress.with_wrong(RejectedForm { entered, ..RejectedForm::default() }, may_grow)
     };
     assert!(wrong(50, false).is_some() && wrong(1_000, false).is_none());
     assert!(wrong(1_000, true).is_some() && wrong(3_000, true).is_none());
@@ -42,7 +44,7 @@ fn what_was_wrong_is_carried_where_there_is_room_and_each_form_has_a_name_of_its
     assert!(next.is_not_in("00000000-12"));
 }
 
-fn longest_address() -> MailAddress {
+fn longest_address() -> EmailAddress {
     let label = "x".repeat(63);
     let address = format!("{}@{label}.{label}.{}", "x".repeat(64), "x".repeat(61));
     assert_eq!(address.len(), 254);
@@ -52,15 +54,15 @@ fn longest_address() -> MailAddress {
 /// Later than any time that a directory can store, in milliseconds.
 const MAX_TIME: u64 = 999_999_999_999_999;
 
-fn longest() -> Progress {
-    Progress {
+fn longest() -> RunProgress {
+    RunProgress {
         run: Uuid::max(),
         expires: Timestamp(u64::MAX),
         policy: PolicyId(Uuid::max()),
         kind: WorkflowKind::ManagePasswords,
         name: "\u{1f511}".repeat(100),
-        plan: Some(Plan { revision: Revision(u64::MAX), workflow: WorkflowId(Uuid::max()) }),
-        subject: Subject::User {
+        plan: Some(WorkflowRevision { revision: Revision(u64::MAX), workflow: WorkflowId(Uuid::max()) }),
+        subject: RunSubject::User {
             user: UserRef {
                 connection: ConnectionId(Uuid::max()),
                 guid: ObjectGuid([255; 16]),
@@ -83,23 +85,23 @@ fn longest() -> Progress {
         by_factor: true,
         by_passkey: true,
         // No activity has more at a time.
-        within: Within {
+        within: ActivityState {
             method: None,
             passed: 0,
             pending: None,
-            detour: Some(Detour::Register(Registrable::PrivateAddress)),
+            detour: Some(NestedDialogue::Register(RegistrableMethod::PrivateAddress)),
             code_sent: true,
             address: Some(longest_address()),
             tries: u32::MAX,
             wrong: None,
         },
         left_out: (0..12).collect(),
-        values: Values::default(),
+        values: RunValues::default(),
         // No run has both.
         link: None,
         delivered: None,
         offline: Some(OfflineChallenge(
-            ComputerName::parse(&"\u{1f511}".repeat(ComputerName::MAX)).unwrap(),
+            ComputerName::parse(&"\u{1f511}".repeat(ComputerName::MAX_LEN)).unwrap(),
             "00000-00000".parse().unwrap(),
         )),
     }

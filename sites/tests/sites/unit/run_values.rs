@@ -1,12 +1,12 @@
 //! The values that scripts store in a run.
 
-use passquorum_sites_engine::run::Values;
+use passquorum_sites_engine::run::RunValues;
 use std::collections::BTreeMap;
 
 #[test]
 fn values_are_replaced_taken_away_and_bounded_as_they_are_written() {
     let set = |name: &str, value: &str| BTreeMap::from([(name.parse().unwrap(), value.to_owned())]);
-    let one = Values::default().with(set("a", "1")).unwrap();
+    let one = RunValues::default().with(set("a", "1")).unwrap();
     let two = one.with(set("a", "2")).unwrap().with(set("b", "3")).unwrap();
     assert_eq!(serde_json::to_string(&two).unwrap(), r#"{"a":"2","b":"3"}"#);
     assert_eq!(two.with(set("b", "")).unwrap().with(set("a", "1")), Some(one));

@@ -1,6 +1,6 @@
 //! The record of recent script runs.
 
-use passquorum_domain::ports::{Phase, Printed};
+use passquorum_domain::ports::{ScriptLog, ScriptPhase};
 use passquorum_domain::types::ids::PolicyId;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_sites_engine::app::script_runs::{ScriptLocation, ScriptOutcome, ScriptRun, ScriptRuns};
@@ -14,10 +14,10 @@ fn run(at: u64, outcome: ScriptOutcome) -> ScriptRun {
         policy: PolicyId(Uuid::nil()),
         workflow: None,
         activity: "Badge".to_owned(),
-        phase: Phase::PreLoad,
+        phase: ScriptPhase::PreLoad,
         is_private: false,
     };
-    ScriptRun { place, at: Timestamp(at), took: Span(7), outcome, printed: Printed::default() }
+    ScriptRun { place, at: Timestamp(at), took: Span(7), outcome, printed: ScriptLog::default() }
 }
 
 #[test]

@@ -5,7 +5,7 @@
 use passquorum_domain::state::audit::EventOutcome;
 use passquorum_domain::types::ids::NodeId;
 use passquorum_domain::types::time::Timestamp;
-use passquorum_sites_engine::audit::siem::{ActorKind, LONGEST, SiemRecord, cef, ocsf, syslog};
+use passquorum_sites_engine::audit::siem::{ActorKind, MAX_RECORD_BYTES, SiemRecord, cef, ocsf, syslog};
 use proptest::prelude::*;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -153,7 +153,7 @@ fn long_texts_are_cut_and_the_record_says_so() {
         let long = || filler.repeat(20_000);
         let record = SiemRecord { text: long(), person: Some(long()), note: Some(long()), ..reset() };
         let lines = [record.line(), ocsf::line(&record), cef::line(&record)];
-        assert!(lines.iter().all(|line| line.len() <= LONGEST), "{filler}");
+        assert!(lines.iter().all(|line| line.len() <= MAX_RECORD_BYTES), "{filler}");
         assert_eq!(parsed(&lines[0])["truncated"], true);
         assert_eq!(parsed(&lines[1])["metadata"]["is_truncated"], true);
         let (_, values) = read_cef(&lines[2]);

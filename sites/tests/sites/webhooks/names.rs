@@ -4,13 +4,15 @@
 
 use crate::fakes::World;
 use async_trait::async_trait;
-use passquorum_domain::ports::history::{CountedUser, Entry, History, HistoryError, Offset, Selection};
+use passquorum_domain::ports::history::{
+    CensusUser, History, HistoryEntry, HistoryError, HistoryFilter, HistoryOffset,
+};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::webhook::RecordDetail::{self, Note, Operator, Person};
 use passquorum_sites_engine::audit::siem;
-use passquorum_sites_engine::audit::siem::{Disclosure, SiemRecord};
+use passquorum_sites_engine::audit::siem::{DisclosedData, SiemRecord};
 use passquorum_sites_engine::ports::Ports;
 use passquorum_sites_engine::profiles::logon_names::{CensusNames, LogonNames};
 use passquorum_sites_engine::profiles::user_count;
@@ -22,32 +24,32 @@ use tokio::sync::watch;
 struct Census {
     may_store: watch::Sender<bool>,
     begun: watch::Sender<u32>,
-    users: watch::Sender<Vec<CountedUser>>,
+    users: watch::Sender<Vec<CensusUser>>,
 }
 
 #[async_trait]
 impl History for Census {
     async fn read(
         &self,
-        _: &Selection,
-        _: Option<Offset>,
+        _: &HistoryFilter,
+        _: Option<HistoryOffset>,
         _: usize,
-    ) -> Result<Vec<(Offset, Entry)>, HistoryError> {
+    ) -> Result<Vec<(HistoryOffset, HistoryEntry)>, HistoryError> {
         Ok(Vec::new())
     }
 
-    async fn keep_users(&self, users: Vec<CountedUser>) -> Result<(), HistoryError> {
+    async fn keep_users(&self, users: Vec<CensusUser>) -> Result<(), HistoryError> {
         self.begun.send_modify(|begun| *begun += 1);
         self.may_store.subscribe().wait_for(|may| *may).await.unwrap();
         self.users.send_replace(users);
         Ok(())
     }
 
-    async fn users(&self) -> Result<Vec<CountedUser>, HistoryError> {
+    async fn users(&self) -> Result<Vec<CensusUser>, HistoryError> {
         Ok(self.users.borrow().clone())
     }
 
-    async fn user(&self, subject: KeyedHash) -> Result<Option<CountedUser>, HistoryError> {
+    async fn user(&self, subject: KeyedHash) -> Result<Option<CensusUser>, HistoryError> {
         Ok(self.users.borrow().iter().find(|user| user.subject == subject).cloned())
     }
 
@@ -64,7 +66,7 @@ fn with_census(world: &World, may_store: bool) -> (Arc<Census>, CensusNames) {
     (census, names)
 }
 
-async fn user(world: &World, name: &str) -> CountedUser {
+async fn user(world: &World, name: &str) -> CensusUser {
     let ports = world.ports();
     let (_, users) = user_count::with_users(&ports, &ports.local_config().unwrap()).await.unwrap();
     users.into_iter().find(|user| user.name.contains(name)).unwrap()
@@ -90,7 +92,7 @@ async fn a_record_holds_the_personal_data_that_was_chosen_and_no_other() {
         (vec![Operator], [None, Some(bob.name), None]),
         (vec![Note], [None, None, Some("Why".to_owned())]),
     ] {
-        let disclosure = Disclosure { details: details.into_iter().collect(), names: names.clone() };
+        let disclosure = DisclosedData { details: details.into_iter().collect(), names: names.clone() };
         let flat = SiemRecord::of(&state, ports.vault.as_ref(), record, &disclosure);
         assert_eq!([flat.person, flat.operator, flat.note], expected);
     }

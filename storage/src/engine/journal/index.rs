@@ -5,7 +5,7 @@ use std::fs::File;
 use std::ops::Bound;
 use std::sync::Arc;
 
-use super::record::Record;
+use super::record::JournalRecord;
 
 #[derive(Debug, Clone, Copy)]
 struct ValueLocation {
@@ -15,14 +15,14 @@ struct ValueLocation {
 }
 
 #[derive(Debug)]
-struct Segment {
+struct JournalSegment {
     file: Arc<File>,
     /// The bytes of its present keys and values.
     live: usize,
 }
 
 /// A key, and where to read its value. The file stays readable after its segment is deleted.
-pub(super) struct Located {
+pub(super) struct ValueHandle {
     pub(super) key: Vec<u8>,
     pub(super) file: Arc<File>,
     pub(super) offset: u64,
@@ -30,14 +30,14 @@ pub(super) struct Located {
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Index {
+pub(super) struct JournalIndex {
     places: BTreeMap<Box<[u8]>, ValueLocation>,
-    segments: BTreeMap<u32, Segment>,
+    segments: BTreeMap<u32, JournalSegment>,
 }
 
-impl Index {
+impl JournalIndex {
     pub(super) fn add_segment(&mut self, number: u32, file: Arc<File>) {
-        self.segments.insert(number, Segment { file, live: 0 });
+        self.segments.insert(number, JournalSegment { file, live: 0 });
     }
 
     pub(super) fn remove_segment(&mut self, number: u32) {
@@ -45,7 +45,7 @@ impl Index {
     }
 
     /// Takes note of a record that begins at this offset of a segment.
-    pub(super) fn apply(&mut self, record: &Record<'_>, segment: u32, begin: u64) {
+    pub(super) fn apply(&mut self, record: &JournalRecord<'_>, segment: u32, begin: u64) {
         for (key, value) in &record.changes {
             let place = value.map(|(offset, value)| ValueLocation {
                 segment,
@@ -71,22 +71,26 @@ impl Index {
         self.segments.get(&segment).map_or(0, |segment| segment.live)
     }
 
-    fn located(&self, key: &[u8], place: ValueLocation) -> Option<Located> {
+    fn located(&self, key: &[u8], place: ValueLocation) -> Option<ValueHandle> {
         let file = Arc::clone(&self.segments.get(&place.segment)?.file);
-        Some(Located { key: key.to_vec(), file, offset: place.offset, length: place.length })
+        Some(ValueHandle { key: key.to_vec(), file, offset: place.offset, length: place.length })
     }
 
-    pub(super) fn get(&self, key: &[u8]) -> Option<Located> {
+    pub(super) fn get(&self, key: &[u8]) -> Option<ValueHandle> {
         self.located(key, *self.places.get(key)?)
     }
 
     /// The keys in `from..to`, in order.
-    pub(super) fn range<'a>(&'a self, from: &'a [u8], to: &'a [u8]) -> impl Iterator<Item = Located> + 'a {
+    pub(super) fn range<'a>(
+        &'a self,
+        from: &'a [u8],
+        to: &'a [u8],
+    ) -> impl Iterator<Item = ValueHandle> + 'a {
         let places = self.places.range::<[u8], _>((Bound::Included(from), Bound::Excluded(to.max(from))));
         places.filter_map(|(key, place)| self.located(key, *place))
     }
 
-    pub(super) fn in_segment(&self, segment: u32) -> Vec<Located> {
+    pub(super) fn in_segment(&self, segment: u32) -> Vec<ValueHandle> {
         let own = self.places.iter().filter(|(_, place)| place.segment == segment);
         own.filter_map(|(key, place)| self.located(key, *place)).collect()
     }

@@ -8,21 +8,21 @@
 //! | 4 | the oldest segment that the journal needs after this record |
 //! | 2, 2, … | for each change: the lengths of key and value, the key, the value. The length 65,535 deletes the key |
 
-use crate::engine::MAX_VALUE;
+use crate::engine::MAX_VALUE_BYTES;
 use crate::error::StoreError;
 
-const DELETED: u16 = u16::MAX;
-const HEAD: usize = 20;
+const TOMBSTONE_LEN: u16 = u16::MAX;
+const HEADER_LEN: usize = 20;
 
 /// A value, after its offset in the record.
-type Value<'a> = (usize, &'a [u8]);
+type RecordValue<'a> = (usize, &'a [u8]);
 
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Record<'a> {
+pub(crate) struct JournalRecord<'a> {
     pub(crate) number: u64,
     pub(crate) oldest: u32,
     /// Each key with its value. None deletes the key.
-    pub(crate) changes: Vec<(&'a [u8], Option<Value<'a>>)>,
+    pub(crate) changes: Vec<(&'a [u8], Option<RecordValue<'a>>)>,
     pub(crate) length: usize,
 }
 
@@ -34,10 +34,10 @@ pub(crate) fn encode(
     let too_large =
         |what: &str, bytes: usize| StoreError::Refused(format!("{what} of {bytes} bytes is too large"));
     let short = |what, bytes: &[u8]| {
-        let length = u16::try_from(bytes.len()).ok().filter(|_| bytes.len() <= MAX_VALUE);
+        let length = u16::try_from(bytes.len()).ok().filter(|_| bytes.len() <= MAX_VALUE_BYTES);
         length.ok_or_else(|| too_large(what, bytes.len()))
     };
-    let rest = HEAD - 8
+    let rest = HEADER_LEN - 8
         + changes
             .iter()
             .map(|(key, value)| 4 + key.len() + value.as_ref().map_or(0, Vec::len))
@@ -49,7 +49,8 @@ pub(crate) fn encode(
     bytes.extend(oldest.to_be_bytes());
     for (key, value) in changes {
         bytes.extend(short("a key", key)?.to_be_bytes());
-        bytes.extend(value.as_ref().map_or(Ok(DELETED), |value| short("a value", value))?.to_be_bytes());
+        bytes
+            .extend(value.as_ref().map_or(Ok(TOMBSTONE_LEN), |value| short("a value", value))?.to_be_bytes());
         bytes.extend_from_slice(key);
         bytes.extend_from_slice(value.as_deref().unwrap_or_default());
     }
@@ -60,7 +61,7 @@ pub(crate) fn encode(
 }
 
 /// The record at the beginning of these bytes, if it is whole.
-pub(crate) fn decode(bytes: &[u8]) -> Option<Record<'_>> {
+pub(crate) fn decode(bytes: &[u8]) -> Option<JournalRecord<'_>> {
     let (checksum, checked) = bytes.split_first_chunk::<4>()?;
     let rest = usize::try_from(u32::from_be_bytes(*checked.first_chunk()?)).ok()?;
     let checked = checked.get(..rest.checked_add(4)?)?;
@@ -74,11 +75,16 @@ pub(crate) fn decode(bytes: &[u8]) -> Option<Record<'_>> {
     while !left.is_empty() {
         let ([k0, k1, v0, v1], after) = left.split_first_chunk::<4>()?;
         let (key, after) = after.split_at_checked(u16::from_be_bytes([*k0, *k1]).into())?;
-        let size = Some(u16::from_be_bytes([*v0, *v1])).filter(|size| *size != DELETED);
+        let size = Some(u16::from_be_bytes([*v0, *v1])).filter(|size| *size != TOMBSTONE_LEN);
         let offset = length - after.len();
         let (value, after) = after.split_at_checked(size.unwrap_or(0).into())?;
         changes.push((key, size.map(|_| (offset, value))));
         left = after;
     }
-    Some(Record { number: u64::from_be_bytes(*number), oldest: u32::from_be_bytes(*oldest), changes, length })
+    Some(JournalRecord {
+        number: u64::from_be_bytes(*number),
+        oldest: u32::from_be_bytes(*oldest),
+        changes,
+        length,
+    })
 }

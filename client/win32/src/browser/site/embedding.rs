@@ -1,6 +1,6 @@
 //! What OLE asks of any window that embeds a control. The control fills the window, and gets no menu or toolbar.
 
-use super::Site_Impl;
+use super::BrowserHost_Impl;
 use windows::Win32::Foundation::{E_NOTIMPL, E_POINTER, HWND, RECT, S_FALSE, SIZE};
 use windows::Win32::System::Com::IMoniker;
 use windows::Win32::System::Ole as ole;
@@ -14,7 +14,7 @@ macro_rules! answer {
     };
 }
 
-impl ole::IOleClientSite_Impl for Site_Impl {
+impl ole::IOleClientSite_Impl for BrowserHost_Impl {
     answer! { Ok(()) =>
         ShowObject() -> ();
         OnShowWindow(BOOL) -> ();
@@ -27,7 +27,7 @@ impl ole::IOleClientSite_Impl for Site_Impl {
     }
 }
 
-impl ole::IOleWindow_Impl for Site_Impl {
+impl ole::IOleWindow_Impl for BrowserHost_Impl {
     fn GetWindow(&self) -> Result<HWND> {
         Ok(self.window)
     }
@@ -35,7 +35,7 @@ impl ole::IOleWindow_Impl for Site_Impl {
     answer! { Err(E_NOTIMPL.into()) => ContextSensitiveHelp(BOOL) -> (); }
 }
 
-impl ole::IOleInPlaceSite_Impl for Site_Impl {
+impl ole::IOleInPlaceSite_Impl for BrowserHost_Impl {
     fn GetWindowContext(
         &self,
         frame: OutRef<'_, ole::IOleInPlaceFrame>,
@@ -70,7 +70,7 @@ impl ole::IOleInPlaceSite_Impl for Site_Impl {
     }
 }
 
-impl ole::IOleInPlaceUIWindow_Impl for Site_Impl {
+impl ole::IOleInPlaceUIWindow_Impl for BrowserHost_Impl {
     answer! { Ok(()) => SetActiveObject(Ref<'_, ole::IOleInPlaceActiveObject>, &PCWSTR) -> (); }
     answer! { Err(E_NOTIMPL.into()) =>
         GetBorder() -> RECT;
@@ -79,7 +79,7 @@ impl ole::IOleInPlaceUIWindow_Impl for Site_Impl {
     }
 }
 
-impl ole::IOleInPlaceFrame_Impl for Site_Impl {
+impl ole::IOleInPlaceFrame_Impl for BrowserHost_Impl {
     answer! { Ok(()) =>
         SetMenu(HMENU, isize, HWND) -> ();
         SetStatusText(&PCWSTR) -> ();

@@ -16,17 +16,17 @@ fn the_rules_of_each_release_give_the_local_file_and_the_report_of_its_agent() {
     for release in RELEASES {
         let golden = golden(release);
         let mut world = World::new();
-        let folder = Folder::at(world.temporary.path().join("released"));
-        world.agent.config = Config { folder, ..Config::read(&golden.join("agent.toml")).unwrap() };
+        let folder = LocalFolder::at(world.temporary.path().join("released"));
+        world.agent.config = AgentConfig { folder, ..AgentConfig::read(&golden.join("agent.toml")).unwrap() };
         let container = world.agent.config.container.clone();
         let mut world = world.restarted();
         world.agent.directory.set_text(&container, &fs::read_to_string(golden.join("document.txt")).unwrap());
         let user = [("sAMAccountName", "bob"), ("sn", "Burns")];
-        world.agent.directory.set("CN=bob,DC=x", Kind::User, &user);
+        world.agent.directory.set("CN=bob,DC=x", ObjectFilter::User, &user);
         assert_eq!(world.round(0), [210]);
         assert_eq!(world.policy_of("bob").as_deref(), Some("Staff"));
 
-        let rules = fs::read_to_string(world.folder().path(Item::Rules)).unwrap();
+        let rules = fs::read_to_string(world.folder().path(LocalFile::Rules)).unwrap();
         let report = world.agent.directory.reports.pop().unwrap();
         if std::env::var("PASSQUORUM_RELEASE").is_ok_and(|new| new == release) {
             fs::write(golden.join("local-rules.txt"), &rules).unwrap();

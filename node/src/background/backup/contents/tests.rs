@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::host::env::{SystemClock, SystemEntropy};
-use crate::keys::bootstrap::Bootstrap;
+use crate::keys::bootstrap::RealmBootstrap;
 use crate::keys::keyring::Keyring;
 use crate::keys::node_keys::NewKeys;
 use crate::keys::sealed_file::Recipient;
@@ -14,13 +14,13 @@ use passquorum_domain::state::command::{Action, Command, NewNode};
 use passquorum_domain::state::label::{LabelCondition, LabelKey};
 use passquorum_domain::types::blob::Blob;
 use passquorum_domain::types::ids::{KeyedHash, RequestId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Timestamp;
 use std::sync::Arc;
 use uuid::Uuid;
 
 struct World {
-    state: State,
+    state: RealmState,
     keyring: Keyring,
     key: WrapKey,
 }
@@ -35,10 +35,10 @@ fn world() -> World {
         wrap_key: keys.wrap.public().to_bytes(),
     };
     let bootstrap =
-        Bootstrap::prepare(&keys, None, first, RealmConfig::empty(), &SystemClock, &entropy).unwrap();
-    let mut state = State::default();
+        RealmBootstrap::prepare(&keys, None, first, RealmConfig::empty(), &SystemClock, &entropy).unwrap();
+    let mut state = RealmState::default();
     state.apply(bootstrap.command).outcome.unwrap();
-    state.restore_cell(CellKey::Level, Cell::Level(FeatureLevel::CURRENT)).unwrap();
+    state.restore_cell(CellKey::Level, StateCell::Level(FeatureLevel::CURRENT)).unwrap();
     for number in 0..300_u32 {
         let key = LabelKey::parse(&format!("label-{number}")).unwrap();
         let value = Blob::from(vec![7; 500]);
@@ -52,10 +52,10 @@ fn world() -> World {
 }
 
 impl World {
-    fn begin(&self) -> Sealer<Vec<u8>> {
+    fn begin(&self) -> SealedFileWriter<Vec<u8>> {
         let realm = self.state.realm().unwrap();
-        let header = Header {
-            contents: Contents::Backup,
+        let header = SealedFileHeader {
+            contents: SealedFileKind::Backup,
             program: "0.1.0".to_owned(),
             realm: realm.id,
             epoch: realm.epoch,
@@ -64,7 +64,7 @@ impl World {
             at: Timestamp(5),
             recipient: Recipient::of_key(&self.key),
         };
-        Sealer::begin(Vec::new(), &header, &SystemEntropy).unwrap()
+        SealedFileWriter::begin(Vec::new(), &header, &SystemEntropy).unwrap()
     }
 
     fn realm_key(&self) -> KeyWrap {
@@ -86,8 +86,8 @@ fn a_backup_gives_the_state_and_the_realm_key_back() {
     assert_eq!(backup.manifest.sections["audit records"].records, world.state.audit().count() as u64);
     let restored = Keyring::empty(Arc::new(SystemEntropy));
     restored.unwrap_from(&world.key, backup.header.realm, &backup.key, 1).unwrap();
-    let sealed = world.keyring.seal(Purpose::Profile, b"", b"clear").unwrap();
-    assert_eq!(restored.open(Purpose::Profile, b"", &sealed).unwrap().as_slice(), b"clear");
+    let sealed = world.keyring.seal(KeyPurpose::Profile, b"", b"clear").unwrap();
+    assert_eq!(restored.open(KeyPurpose::Profile, b"", &sealed).unwrap().as_slice(), b"clear");
 }
 
 #[test]
@@ -97,7 +97,7 @@ fn a_check_counts_the_cells_of_users_and_keeps_none() {
     let record = PasswordRecord { latest: vec![KeyedHash([2; 32])], long: None };
     world
         .state
-        .restore_cell(CellKey::PasswordRecord(KeyedHash([1; 32])), Cell::PasswordRecord(record))
+        .restore_cell(CellKey::PasswordRecord(KeyedHash([1; 32])), StateCell::PasswordRecord(record))
         .unwrap();
     let bytes = write(world.begin(), &world.state, world.realm_key()).unwrap();
     assert_eq!(world.read(&bytes).unwrap().state, world.state);
@@ -111,22 +111,22 @@ fn a_record_that_is_missing_or_there_twice_is_noticed_by_the_manifest() {
     let state = &world.state;
     let key = world.realm_key();
     let manifest = world.read(&write(world.begin(), state, key.clone()).unwrap()).unwrap().manifest;
-    let with = |key: Option<KeyWrap>, cells: Vec<CellKey>, manifest: &Manifest| {
+    let with = |key: Option<KeyWrap>, cells: Vec<CellKey>, manifest: &BackupManifest| {
         let mut file = world.begin();
         if let Some(key) = key {
-            put(&mut file, &Record::RealmKey(key)).unwrap();
+            put(&mut file, &BackupRecord::RealmKey(key)).unwrap();
         }
         for key in cells {
             let cell = Box::new(state.cell(&key).unwrap());
-            put(&mut file, &Record::Cell(key, cell)).unwrap();
+            put(&mut file, &BackupRecord::Cell(key, cell)).unwrap();
         }
-        put(&mut file, &Record::Manifest(manifest.clone())).unwrap();
+        put(&mut file, &BackupRecord::Manifest(manifest.clone())).unwrap();
         world.read(&file.finish().unwrap()).map(drop)
     };
     let all: Vec<CellKey> = state.cell_keys().collect();
     with(Some(key.clone()), all.clone(), &manifest).unwrap();
     let disagrees = |result: Result<(), SealedFileError>, what: &str| match result {
-        Err(SealedFileError::Disagrees(text)) => assert!(text.contains(what), "{text}"),
+        Err(SealedFileError::Inconsistent(text)) => assert!(text.contains(what), "{text}"),
         other => panic!("{other:?}"),
     };
     let without_last = all[..all.len() - 1].to_vec();
@@ -144,7 +144,7 @@ fn a_record_that_is_missing_or_there_twice_is_noticed_by_the_manifest() {
 fn a_record_of_another_release_is_named_and_what_ends_in_a_record_is_refused() {
     let world = world();
     let mut file = world.begin();
-    let newer = codec::encode(Kind::new(RECORD.id, 2), &1_u8).unwrap();
+    let newer = codec::encode(PayloadKind::new(RECORD_KIND.id, 2), &1_u8).unwrap();
     file.write_all(&u32::try_from(newer.len()).unwrap().to_be_bytes()).unwrap();
     file.write_all(&newer).unwrap();
     let error = world.read(&file.finish().unwrap()).map(drop).unwrap_err();
@@ -153,7 +153,7 @@ fn a_record_of_another_release_is_named_and_what_ends_in_a_record_is_refused() {
     let mut file = world.begin();
     file.write_all(&100_u32.to_be_bytes()).unwrap();
     let error = world.read(&file.finish().unwrap()).map(drop).unwrap_err();
-    assert!(matches!(error, SealedFileError::Disagrees(_)), "{error}");
+    assert!(matches!(error, SealedFileError::Inconsistent(_)), "{error}");
 
     let mut file = world.begin();
     file.write_all(&u32::MAX.to_be_bytes()).unwrap();
@@ -165,7 +165,7 @@ fn a_record_of_another_release_is_named_and_what_ends_in_a_record_is_refused() {
 fn a_backup_of_a_level_that_this_program_does_not_know_is_refused_by_its_level() {
     let mut world = world();
     let mut at = |level| {
-        world.state.restore_cell(CellKey::Level, Cell::Level(level)).unwrap();
+        world.state.restore_cell(CellKey::Level, StateCell::Level(level)).unwrap();
         world.read(&write(world.begin(), &world.state, world.realm_key()).unwrap()).map(drop)
     };
     at(FeatureLevel::CURRENT).unwrap();

@@ -3,7 +3,7 @@
 use super::*;
 use std::collections::BTreeMap;
 
-fn told(phase: Phase) -> ScriptInput {
+fn told(phase: ScriptPhase) -> ScriptInput {
     let named =
         |name: &str, value: &str| BTreeMap::from([(name.parse::<Identifier>().unwrap(), value.to_owned())]);
     let user = BTreeMap::from([
@@ -21,14 +21,14 @@ fn told(phase: Phase) -> ScriptInput {
     }
 }
 
-fn run(phase: Phase, script: &str) -> Result<Answered, ScriptFault> {
+fn run(phase: ScriptPhase, script: &str) -> Result<ScriptOutput, ScriptError> {
     said(script, Some(&told(phase))).0
 }
 
 /// The error of a script with this function body.
 fn fails(body: &str) -> String {
     let script = format!("fn post_load(run) {{ {body} }}");
-    run(Phase::PostLoad, &script).expect_err(body).message
+    run(ScriptPhase::PostLoad, &script).expect_err(body).message
 }
 
 #[test]
@@ -44,13 +44,16 @@ fn a_script_answers_by_phase_from_what_it_is_told() {
         fn pre_executing(run) {
             if run.values.seen == \"yes\" && run.values.other == () { set(\"badge\", run.form.badge + 1); }
         }";
-    let shown = run(Phase::PreLoad, script).unwrap();
+    let shown = run(ScriptPhase::PreLoad, script).unwrap();
     assert_eq!(shown.show, ["Hello Alice Ames.", "You have no title."]);
-    let refused = run(Phase::PostLoad, script).unwrap();
+    let refused = run(ScriptPhase::PostLoad, script).unwrap();
     assert_eq!((refused.refuse.as_deref(), refused.show.len()), (Some("A badge has six digits."), 0));
-    let kept = run(Phase::PreExecuting, script).unwrap();
+    let kept = run(ScriptPhase::PreExecuting, script).unwrap();
     assert_eq!(kept.set, BTreeMap::from([("badge".parse().unwrap(), "12341".to_owned())]));
-    assert_eq!(run(Phase::PreLoad, "fn post_load(run) { refuse(\"No.\") }"), Ok(Answered::default()));
+    assert_eq!(
+        run(ScriptPhase::PreLoad, "fn post_load(run) { refuse(\"No.\") }"),
+        Ok(ScriptOutput::default())
+    );
 }
 
 #[test]
@@ -63,25 +66,25 @@ fn a_script_reckons_with_the_time_that_it_is_told() {
             }}"
         )
     };
-    assert_eq!(run(Phase::PreLoad, &script(7)), Ok(Answered::default()));
-    assert_eq!(run(Phase::PreLoad, &script(8)).unwrap().refuse.unwrap(), "Not at 7:5 on 2026-11-30.");
+    assert_eq!(run(ScriptPhase::PreLoad, &script(7)), Ok(ScriptOutput::default()));
+    assert_eq!(run(ScriptPhase::PreLoad, &script(8)).unwrap().refuse.unwrap(), "Not at 7:5 on 2026-11-30.");
 }
 
 #[test]
 fn a_refusal_stands_though_the_script_would_catch_it() {
     let script = "fn post_load(run) { try { refuse(\"No.\"); } catch { } }";
-    assert_eq!(run(Phase::PostLoad, script).unwrap().refuse.as_deref(), Some("No."));
+    assert_eq!(run(ScriptPhase::PostLoad, script).unwrap().refuse.as_deref(), Some("No."));
 }
 
 #[test]
 fn where_a_script_is_wrong_is_told_when_it_is_read() {
     let place = |script: &str| said(script, None).0.map_err(|fault| (fault.line, fault.column));
-    assert_eq!(place("fn post_load(run) {}"), Ok(Answered::default()));
+    assert_eq!(place("fn post_load(run) {}"), Ok(ScriptOutput::default()));
     assert_eq!(place("fn post_load(run) {\n  let x = ;\n}"), Err((2, 11)));
     assert_eq!(place("fn post_load(run) {\n  show(nobody);\n}"), Err((2, 8)));
     assert_eq!(place("fn postload(run) {}"), Err((0, 0)));
     let loops = "loop {} fn post_load(run) {}";
-    assert_eq!(place(loops), Ok(Answered::default()), "it is parsed, not run");
+    assert_eq!(place(loops), Ok(ScriptOutput::default()), "it is parsed, not run");
 }
 
 #[test]
@@ -95,10 +98,13 @@ fn what_never_ends_or_grows_comes_to_a_limit() {
     assert_eq!(fails("let x = \"x\"; x.pad(1000000000, \"y\");"), large);
     assert_eq!(fails("let x = [1]; loop { x = [x, x]; }"), large);
     let deep = "fn post_load(run) { post_load(run) }";
-    assert_eq!(run(Phase::PostLoad, deep).unwrap_err().message, "its function calls are nested too deeply");
+    assert_eq!(
+        run(ScriptPhase::PostLoad, deep).unwrap_err().message,
+        "its function calls are nested too deeply"
+    );
     let nested = format!("fn post_load(run) {{ {}1{} }}", "(".repeat(9_000), ")".repeat(9_000));
     assert!(said(&nested, None).0.is_err());
-    let talks = run(Phase::PreLoad, "fn pre_load(run) { loop { show(\"Hello.\"); } }");
+    let talks = run(ScriptPhase::PreLoad, "fn pre_load(run) { loop { show(\"Hello.\"); } }");
     assert_eq!(talks.unwrap_err().message, "it prints too much");
 }
 
@@ -113,7 +119,7 @@ fn nothing_leads_out() {
         "timestamp()",
     ] {
         let script = format!("fn post_load(run) {{ {body} }}");
-        assert!(run(Phase::PostLoad, &script).is_err(), "{body}");
+        assert!(run(ScriptPhase::PostLoad, &script).is_err(), "{body}");
     }
 }
 
@@ -128,7 +134,7 @@ fn a_failure_tells_nothing_that_the_script_was_told() {
         assert!(!message.contains("Alice"), "{message}");
     }
     assert!(fails("no_such(1)").starts_with("there is no function no_such"));
-    let early = run(Phase::PreLoad, "fn pre_load(run) { set(\"a\", 1) }").unwrap_err();
+    let early = run(ScriptPhase::PreLoad, "fn pre_load(run) { set(\"a\", 1) }").unwrap_err();
     assert_eq!((early.line, early.message.starts_with("no value can be set before")), (1, true));
 }
 
@@ -142,12 +148,13 @@ fn what_is_printed_has_its_line_and_changes_nothing() {
         print(());
         run.user.title.nothing();
     }";
-    let (answer, printed) = said(script, Some(&told(Phase::PreLoad)));
+    let (answer, printed) = said(script, Some(&told(ScriptPhase::PreLoad)));
     assert_eq!(answer.unwrap_err().line, 7);
     let lines: Vec<_> = printed.lines().map(|line| (line.line, line.text.as_str())).collect();
     let values = ["7", "1.5", "true", "c", "[1, \"a\"]", "#{\"b\": 2}"].map(|text| (4, text));
     assert_eq!(lines, [&[(3, "for 0")][..], &values, &[(5, "\"quoted\"")]].concat());
-    let (answer, _) = said("fn pre_load(run) { print(run); show(\"Hello.\"); }", Some(&told(Phase::PreLoad)));
+    let (answer, _) =
+        said("fn pre_load(run) { print(run); show(\"Hello.\"); }", Some(&told(ScriptPhase::PreLoad)));
     assert_eq!(answer.unwrap().show, ["Hello."], "printing does not change what is shown");
 }
 
@@ -155,16 +162,16 @@ fn what_is_printed_has_its_line_and_changes_nothing() {
 fn script_output_is_truncated() {
     let script =
         "fn post_load(run) { let x = \"\"; x.pad(5000, \"x\"); for n in 0..1000 { print(`${n}${x}`); } }";
-    let (answer, printed) = said(script, Some(&told(Phase::PostLoad)));
-    assert_eq!(answer, Ok(Answered::default()));
+    let (answer, printed) = said(script, Some(&told(ScriptPhase::PostLoad)));
+    assert_eq!(answer, Ok(ScriptOutput::default()));
     let lines: Vec<_> = printed.lines().collect();
-    assert_eq!((lines.len(), lines[0].text.len()), (Printed::LINES, Printed::LONGEST));
-    assert!(lines[Printed::LINES - 1].text.starts_with("999x"), "the last ones are kept");
+    assert_eq!((lines.len(), lines[0].text.len()), (ScriptLog::MAX_LINES, ScriptLog::MAX_LINE_LEN));
+    assert!(lines[ScriptLog::MAX_LINES - 1].text.starts_with("999x"), "the last ones are kept");
 }
 
 #[test]
 fn the_scripts_of_the_documents_can_be_read() {
-    for script in crate::cli::documents::examples("rhai") {
-        assert_eq!(said(&script, None).0, Ok(Answered::default()), "{script}");
+    for script in crate::cli::doc_examples::examples("rhai") {
+        assert_eq!(said(&script, None).0, Ok(ScriptOutput::default()), "{script}");
     }
 }

@@ -1,8 +1,8 @@
 //! `config history` and `config rollback`.
 
-use super::{Failure, answer, data_dir, plain};
-use crate::cli::args::{Output, RollbackArgs};
-use crate::cli::client::{Client, ClientError};
+use super::{CliError, answer, data_dir, plain};
+use crate::cli::args::{OutputArgs, RollbackArgs};
+use crate::cli::client::{ClientError, LocalClient};
 use passquorum_domain::config::{ObjectDifference, summary};
 use passquorum_domain::types::ids::Revision;
 use passquorum_domain::types::time::Timestamp;
@@ -12,13 +12,13 @@ use serde_json::{Value, json};
 
 /// The stored revisions, the latest first.
 #[derive(Serialize, Deserialize)]
-pub(super) struct History {
-    pub(super) revisions: Vec<Entry>,
+pub(super) struct RevisionList {
+    pub(super) revisions: Vec<RevisionListEntry>,
     pub(super) current: Revision,
 }
 
 #[derive(Serialize, Deserialize)]
-pub(super) struct Entry {
+pub(super) struct RevisionListEntry {
     revision: Revision,
     at: Option<Timestamp>,
     who: Option<String>,
@@ -26,7 +26,7 @@ pub(super) struct Entry {
     changes: Option<Vec<ObjectDifference>>,
 }
 
-impl Entry {
+impl RevisionListEntry {
     pub(super) fn readable(&self) -> String {
         let at = self.at.and_then(utc).unwrap_or_else(|| "at an unknown time".to_owned());
         let who = self.who.as_deref().unwrap_or("somebody");
@@ -41,21 +41,24 @@ fn utc(at: Timestamp) -> Option<String> {
 }
 
 /// Requests the revisions after the given one.
-pub(super) async fn fetch(client: &Client, after: Option<Revision>) -> Result<History, ClientError> {
+pub(super) async fn fetch(
+    client: &LocalClient,
+    after: Option<Revision>,
+) -> Result<RevisionList, ClientError> {
     let query = after.map_or_else(String::new, |after| format!("?after={after}"));
     client.get(&format!("/api/v1/config/revisions{query}")).await
 }
 
-pub(super) async fn list(output: &Output) -> Result<(), Failure> {
-    let history = fetch(&Client::of(data_dir(&output.local.dir)?), None).await?;
+pub(super) async fn list(output: &OutputArgs) -> Result<(), CliError> {
+    let history = fetch(&LocalClient::of(data_dir(&output.local.dir)?), None).await?;
     if output.json {
         return answer(&serde_json::to_string(&history)?);
     }
     history.revisions.iter().try_for_each(|entry| answer(&entry.readable()))
 }
 
-pub(super) async fn roll_back(args: &RollbackArgs) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&args.output.local.dir)?);
+pub(super) async fn roll_back(args: &RollbackArgs) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
     let present: Value = client.get("/api/v1/config").await?;
     let base = present.get("revision").unwrap_or(&Value::Null);
     let request = json!({ "base": base, "revision": args.revision, "comment": args.comment });

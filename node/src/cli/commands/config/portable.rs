@@ -4,59 +4,60 @@
 //! lists what has to be entered again.
 
 use super::put_in_force;
-use crate::cli::args::{Local, OpenArgs, SealArgs};
-use crate::cli::client::Client;
-use crate::cli::commands::{Failure, answer, backup, data_dir, open_file, plain};
-use crate::keys::sealed_file::Contents;
+use crate::cli::args::{DataDirArgs, OpenArgs, SealArgs};
+use crate::cli::client::LocalClient;
+use crate::cli::commands::{CliError, answer, backup, data_dir, open_file, plain};
+use crate::keys::sealed_file::SealedFileKind;
 use http::{Method, header};
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::mail::{MailLogin, MailServer};
+use passquorum_domain::email::{SmtpLogin, SmtpServer};
 use passquorum_domain::webhook::Webhook;
 use passquorum_sites_engine::configuration::service_secrets::holders;
 use serde::Deserialize;
 use std::path::Path;
 
-const PATH: &str = "/api/v1/config/portable";
+const API_PATH: &str = "/api/v1/config/portable";
 /// The largest file that an import accepts.
-const LIMIT: usize = 1 << 20;
+const MAX_FILE_BYTES: usize = 1 << 20;
 
-pub(super) async fn export(local: &Local, file: &Path, seal: &SealArgs) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&local.dir)?);
-    let saved = backup::save(&client, PATH, file, seal).await?;
+pub(super) async fn export(local: &DataDirArgs, file: &Path, seal: &SealArgs) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&local.dir)?);
+    let saved = backup::save(&client, API_PATH, file, seal).await?;
     saved.file.keep()?;
     answer(&format!("written to {}", file.display()))
 }
 
 /// The contents of the file, apart from the passwords.
 #[derive(Deserialize)]
-struct Brought {
+struct PortableImport {
     config: RealmConfig,
 }
 
-pub(super) async fn import(local: &Local, file: &Path, open: &OpenArgs) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&local.dir)?);
+pub(super) async fn import(local: &DataDirArgs, file: &Path, open: &OpenArgs) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&local.dir)?);
     let (sealed, key) = open_file::open(file, open)?;
-    let clear = sealed.open(&key, Contents::Configuration).and_then(|clear| clear.read_all(LIMIT));
+    let clear =
+        sealed.open(&key, SealedFileKind::Configuration).and_then(|clear| clear.read_all(MAX_FILE_BYTES));
     let clear = clear.map_err(|error| open_file::named(file, &error))?;
     let present: RealmConfig = client.get("/api/v1/config").await?;
     let revision = format!("\"{}\"", present.revision);
     let headers = [(header::IF_MATCH, revision.as_str())];
-    let changed = client.send(Method::PUT, PATH, &headers, clear.to_vec()).await?;
+    let changed = client.send(Method::PUT, API_PATH, &headers, clear.to_vec()).await?;
     put_in_force(changed.body())?;
-    let Brought { config } = serde_json::from_slice(&clear)?;
+    let PortableImport { config } = serde_json::from_slice(&clear)?;
     left_out(&config, &present).iter().try_for_each(|line| answer(line))
 }
 
 /// The items of the file whose secrets the realm did not know before the import.
 fn left_out(brought: &RealmConfig, present: &RealmConfig) -> Vec<String> {
-    let servers = |config: &RealmConfig| -> Vec<MailServer> {
+    let servers = |config: &RealmConfig| -> Vec<SmtpServer> {
         config.general.mail.iter().flat_map(|mail| mail.servers.clone()).collect()
     };
     let wanted = servers(brought);
     let kept = servers(present);
     let logins = wanted.iter().filter_map(|server| {
-        let MailLogin { user, oauth, .. } = server.login.as_ref()?;
-        MailServer::kept_password(&kept, &server.host, user, oauth.as_ref()).is_none().then(|| {
+        let SmtpLogin { user, oauth, .. } = server.login.as_ref()?;
+        SmtpServer::kept_password(&kept, &server.host, user, oauth.as_ref()).is_none().then(|| {
             format!(
                 "mail server {}: enter the account {} and its password again, with passquorum mail set or under Email on the Admin site",
                 plain(&server.address()),
@@ -89,7 +90,7 @@ format!("connected system {} does not work until you enter its token, with passq
 #[cfg(test)]
 mod tests {
     use super::*;
-    use passquorum_domain::mail::{MailSecurity, MailSettings};
+    use passquorum_domain::email::{EmailSettings, SmtpSecurity};
     use passquorum_domain::types::blob::Blob;
     use passquorum_domain::types::ids::WebhookId;
     use passquorum_domain::types::language::Language;
@@ -99,12 +100,12 @@ mod tests {
     #[test]
     fn an_import_tells_which_logins_and_webhooks_are_to_be_entered_anew() {
         let secret = || Sealed(Blob::from(&b"planted"[..]));
-        let server = MailServer {
+        let server = SmtpServer {
             host: "mail.example".to_owned(),
             port: 25,
-            security: MailSecurity::Starttls,
+            security: SmtpSecurity::Starttls,
             authorities: String::new(),
-            login: Some(MailLogin { user: "svc".to_owned(), password: secret(), oauth: None }),
+            login: Some(SmtpLogin { user: "svc".to_owned(), password: secret(), oauth: None }),
         };
         let webhook = Webhook {
             id: WebhookId(uuid::Uuid::from_u128(1)),
@@ -123,7 +124,7 @@ mod tests {
         };
         let mut brought = RealmConfig::empty();
         brought.general.webhooks = vec![webhook];
-        brought.general.mail = Some(Box::new(MailSettings {
+        brought.general.mail = Some(Box::new(EmailSettings {
             servers: vec![server],
             sender: "realm@corp.example".parse().unwrap(),
             sender_name: "Realm".to_owned(),

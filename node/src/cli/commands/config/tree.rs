@@ -4,11 +4,11 @@
 //! or at the one that the operator names explicitly. After that, its `tree.toml` has the new revision, so that the
 //! next edit can start there.
 
-use super::{Exit, Failure, answer, data_dir, history, plain, tell_warnings};
-use crate::cli::args::{ApplyArgs, Local, TreeArgs};
-use crate::cli::client::{Client, ClientError};
+use super::{CliError, CliExitCode, answer, data_dir, history, plain, tell_warnings};
+use crate::cli::args::{ApplyArgs, DataDirArgs, TreeArgs};
+use crate::cli::client::{ClientError, LocalClient};
 use crate::cli::commands::{input_file, log};
-use crate::config_tree::{Described, Tree, folder};
+use crate::config_tree::{ConfigTree, ParsedTree, folder};
 use crate::host::env::SystemClock;
 use passquorum_domain::config::{
     ConfigChange, FieldDifference, ObjectChange, ObjectDifference, RealmConfig, differences,
@@ -18,23 +18,23 @@ use passquorum_domain::state::command::Action;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::Revision;
+use passquorum_sites_engine::configuration::attack_paths::review;
 use passquorum_sites_engine::configuration::editing::{EditSource, entry_problems};
-use passquorum_sites_engine::configuration::ways_in::review;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::path::Path;
 
 /// Longer values are cut when they are printed.
-const LONGEST: usize = 100;
+const MAX_VALUE_LEN: usize = 100;
 
-pub(super) async fn export(local: &Local, into: &Path) -> Result<(), Failure> {
-    let client = Client::of(data_dir(&local.dir)?);
+pub(super) async fn export(local: &DataDirArgs, into: &Path) -> Result<(), CliError> {
+    let client = LocalClient::of(data_dir(&local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let ClusterStatus { level, .. } = client.get("/api/v1/status").await?;
     // A node of the previous release would take a hidden path for a different one.
     let hides = level >= FeatureLevel::SEVENTH;
     let config = if hides { config.without_webhook_paths() } else { config };
-    let tree = Tree::of(&config.without_private_keys())?;
+    let tree = ConfigTree::of(&config.without_private_keys())?;
     folder::write(into, &tree)?;
     answer(&format!(
         "revision {} is written to {} in {} files",
@@ -45,13 +45,13 @@ pub(super) async fn export(local: &Local, into: &Path) -> Result<(), Failure> {
 }
 
 /// A tree and the configuration that it is compared with.
-struct Compared {
-    described: Described,
+struct TreeDiff {
+    described: ParsedTree,
     present: RealmConfig,
     found: Vec<ObjectDifference>,
 }
 
-async fn compare(client: &Client, from: &Path) -> Result<Compared, Failure> {
+async fn compare(client: &LocalClient, from: &Path) -> Result<TreeDiff, CliError> {
     let tree = input_file::tree(from)?;
     for (file, _) in tree.0.iter().filter(|(_, text)| passquorum_text::holds_key(text)) {
         log(&format!("{file} contains a private key, which was ignored; remove it from the file too"));
@@ -60,18 +60,18 @@ async fn compare(client: &Client, from: &Path) -> Result<Compared, Failure> {
     let described = tree.parse(&present)?;
     passquorum_raft::check_config_size(&present, described.config.clone())?;
     let found = differences(&present, &described.config);
-    Ok(Compared { described, present, found })
+    Ok(TreeDiff { described, present, found })
 }
 
 /// Prints what would change. Every problem is an error, so exit code 2 always means a change.
-pub(super) async fn plan(args: &TreeArgs) -> Result<Exit, Failure> {
+pub(super) async fn plan(args: &TreeArgs) -> Result<CliExitCode, CliError> {
     let planned = planned(args).await;
-    planned.map_err(|failure| Failure { exit: Exit::Failed, ..failure })
+    planned.map_err(|failure| CliError { exit: CliExitCode::Failed, ..failure })
 }
 
-async fn planned(args: &TreeArgs) -> Result<Exit, Failure> {
-    let client = Client::of(data_dir(&args.output.local.dir)?);
-    let Compared { described, present, found } = compare(&client, &args.tree).await?;
+async fn planned(args: &TreeArgs) -> Result<CliExitCode, CliError> {
+    let client = LocalClient::of(data_dir(&args.output.local.dir)?);
+    let TreeDiff { described, present, found } = compare(&client, &args.tree).await?;
     check_as_the_realm_would(&client, &present, &described.config).await?;
     let stale = described.revision != present.revision && !found.is_empty();
     if stale {
@@ -92,14 +92,14 @@ async fn planned(args: &TreeArgs) -> Result<Exit, Failure> {
         };
         answer(&format!("{}{count}", readable(&found)))?;
     }
-    Ok(if found.is_empty() { Exit::Done } else { Exit::Differs })
+    Ok(if found.is_empty() { CliExitCode::Success } else { CliExitCode::Differs })
 }
 
 async fn check_as_the_realm_would(
-    client: &Client,
+    client: &LocalClient,
     present: &RealmConfig,
     next: &RealmConfig,
-) -> Result<(), Failure> {
+) -> Result<(), CliError> {
     let change = ConfigChange::Replace(Box::new(next.clone()));
     let mut problems: Vec<_> =
         entry_problems(present, &change, EditSource::New).iter().map(|one| plain(&one.to_string())).collect();
@@ -111,7 +111,7 @@ async fn check_as_the_realm_would(
         ));
     }
     if !problems.is_empty() {
-        return Err(Failure::failed(problems.join("\n")));
+        return Err(CliError::failed(problems.join("\n")));
     }
     for warning in review::warnings(present, next, level, SystemClock.now()) {
         log(&format!("warning: {}", plain(&warning)));
@@ -148,23 +148,23 @@ fn readable_field(FieldDifference { field, before, after, .. }: &FieldDifference
 
 /// A value in quotes, cut if it is long.
 fn short(value: &str) -> String {
-    let line: String = plain(value).chars().take(LONGEST).collect();
+    let line: String = plain(value).chars().take(MAX_VALUE_LEN).collect();
     match value.chars().count() {
-        count if count > LONGEST => format!("\"{line}…\" ({count} characters)"),
+        count if count > MAX_VALUE_LEN => format!("\"{line}…\" ({count} characters)"),
         _ => format!("\"{line}\""),
     }
 }
 
 #[derive(Deserialize)]
-struct Changed {
+struct ApplyResponse {
     revision: Revision,
 }
 
-pub(super) async fn apply(args: &ApplyArgs) -> Result<(), Failure> {
+pub(super) async fn apply(args: &ApplyArgs) -> Result<(), CliError> {
     let folder = &args.tree.tree;
     let output = &args.tree.output;
-    let client = Client::of(data_dir(&output.local.dir)?);
-    let Compared { described, present, found } = compare(&client, folder).await?;
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
+    let TreeDiff { described, present, found } = compare(&client, folder).await?;
     if found.is_empty() {
         note_revision(folder, described.revision, present.revision);
         return told(output.json, present.revision, &found);
@@ -182,12 +182,12 @@ pub(super) async fn apply(args: &ApplyArgs) -> Result<(), Failure> {
         answered => answered?,
     };
     tell_warnings(&changed);
-    let changed: Changed = serde_json::from_value(changed)?;
+    let changed: ApplyResponse = serde_json::from_value(changed)?;
     note_revision(folder, described.revision, changed.revision);
     told(output.json, changed.revision, &found)
 }
 
-fn told(as_json: bool, revision: Revision, found: &[ObjectDifference]) -> Result<(), Failure> {
+fn told(as_json: bool, revision: Revision, found: &[ObjectDifference]) -> Result<(), CliError> {
     if as_json {
         return answer(&json!({ "revision": revision, "differences": found }).to_string());
     }
@@ -210,7 +210,7 @@ fn note_revision(folder: &Path, stated: Revision, now: Revision) {
 }
 
 /// Why a tree cannot be applied after other changes: lists these changes, their authors and revisions.
-async fn conflict(client: &Client, exported: Revision, args: &ApplyArgs) -> Result<Failure, Failure> {
+async fn conflict(client: &LocalClient, exported: Revision, args: &ApplyArgs) -> Result<CliError, CliError> {
     let meant = args.force_revision.map_or(exported, Revision);
     let history = history::fetch(client, Some(meant)).await?;
     let current = history.current;
@@ -229,7 +229,7 @@ async fn conflict(client: &Client, exported: Revision, args: &ApplyArgs) -> Resu
         "Export again and repeat your change. Or check with `passquorum config plan` what the tree would undo, and \
          apply it with --force-revision {current}."
     ));
-    Ok(Failure { exit: Exit::Failed, message: lines.join("\n") })
+    Ok(CliError { exit: CliExitCode::Failed, message: lines.join("\n") })
 }
 
 #[cfg(test)]

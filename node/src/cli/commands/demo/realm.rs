@@ -1,31 +1,31 @@
 //! The contents of the demo realm: its configuration, its users, and one registered profile, so that Forgot My
 //! Password works at once.
 
-use crate::cli::commands::Failure;
+use crate::cli::commands::CliError;
 use crate::host::env::SystemEntropy;
 use crate::keys::keyring::Keyring;
-use passquorum_ad_sync::demo::{self, DemoDirectory, Seed};
-use passquorum_domain::authentication::secret::Answer;
+use passquorum_ad_sync::demo::{self, DemoDirectory, DemoSeed};
+use passquorum_domain::authentication::secret::SecurityAnswer;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, MirrorSettings, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::profile::RequirementsDigest;
-use passquorum_domain::policy::qa::{AskedQuestion, HashCost, NewAnswer, QaProfile, QuestionOrigin};
+use passquorum_domain::policy::qa::{HashCost, NewAnswer, ProfileQuestion, QaProfile, QuestionOrigin};
 use passquorum_domain::policy::scope::{RoleScope, UserScope};
-use passquorum_domain::ports::{Directory as _, Entropy as _, Found, fresh_uuid};
+use passquorum_domain::ports::{Directory as _, Entropy as _, UserLookup, fresh_uuid};
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_sites::Registered;
-use passquorum_sites_engine::configuration::starter;
+use passquorum_sites::RegisteredProfile;
+use passquorum_sites_engine::configuration::default_policy;
 use secrecy::ExposeSecret as _;
 use serde::Serialize;
 use std::collections::BTreeMap;
 use std::path::Path;
 
 /// The user whose profile is registered.
-const REGISTERED: &str = "alice";
+const REGISTERED_USER: &str = "alice";
 /// The answers of that profile, by question of the starter policy.
-const ANSWERS: [(&str, &str); 3] = [
+const PROFILE_ANSWERS: [(&str, &str); 3] = [
     ("What was the name of your first school?", "Northside Primary"),
     ("In which town did your parents meet?", "Lakeford"),
     ("What was the name of your first pet?", "Biscuit the cat"),
@@ -46,10 +46,10 @@ pub(super) struct DemoAccount {
 
 /// The users with their first passwords.
 pub(super) fn accounts() -> Vec<DemoAccount> {
-    let people = Seed::demo().people.into_iter().filter(|person| !person.disabled);
+    let people = DemoSeed::demo().people.into_iter().filter(|person| !person.disabled);
     people
         .map(|person| DemoAccount {
-            answers: if person.account == REGISTERED { ANSWERS.into() } else { BTreeMap::new() },
+            answers: if person.account == REGISTERED_USER { PROFILE_ANSWERS.into() } else { BTreeMap::new() },
             user: person.account,
             password: person.password.expose_secret().to_owned(),
             display_name: person.display_name,
@@ -59,13 +59,13 @@ pub(super) fn accounts() -> Vec<DemoAccount> {
 }
 
 /// Creates the embedded directory unless it exists.
-pub(super) fn seed_directory(path: &Path) -> Result<(), Failure> {
-    demo::seed(path, &Seed::demo())?;
+pub(super) fn seed_directory(path: &Path) -> Result<(), CliError> {
+    demo::seed(path, &DemoSeed::demo())?;
     Ok(())
 }
 
 /// The configuration, and its only policy.
-pub(super) fn config() -> Result<(RealmConfig, ManagementPolicy), Failure> {
+pub(super) fn config() -> Result<(RealmConfig, ManagementPolicy), CliError> {
     let connection = DomainConnection {
         id: ConnectionId(fresh_uuid(&SystemEntropy)),
         alias: "DEMO".to_owned(),
@@ -76,21 +76,21 @@ pub(super) fn config() -> Result<(RealmConfig, ManagementPolicy), Failure> {
     let everyone = UserScope {
         connection: connection.id,
         allowed_groups: Vec::new(),
-        allowed_ous: vec![DistinguishedName::parse(demo::BASE)?],
+        allowed_ous: vec![DistinguishedName::parse(demo::BASE_DN)?],
         denied_groups: Vec::new(),
         denied_ous: Vec::new(),
     };
-    let policy = starter::policy("Everyone", everyone, &SystemEntropy);
+    let policy = default_policy::policy("Everyone", everyone, &SystemEntropy);
     let group = |dn: &str| {
-        Ok::<_, Failure>(RoleScope { connection: connection.id, group: DistinguishedName::parse(dn)? })
+        Ok::<_, CliError>(RoleScope { connection: connection.id, group: DistinguishedName::parse(dn)? })
     };
     let mut config = RealmConfig::empty();
     "Demo Organisation".clone_into(&mut config.general.organisation);
-    config.administrators = vec![group(demo::ADMINISTRATORS)?.into()];
-    config.helpdesk = vec![group(demo::HELPDESK)?];
+    config.administrators = vec![group(demo::ADMIN_GROUP)?.into()];
+    config.helpdesk = vec![group(demo::HELPDESK_GROUP)?];
     config.general.mirror = Some(MirrorSettings {
         connection: connection.id,
-        container: DistinguishedName::parse(&format!("CN=_QPMStorageContainer,CN=System,{}", demo::BASE))?,
+        container: DistinguishedName::parse(&format!("CN=_QPMStorageContainer,CN=System,{}", demo::BASE_DN))?,
     });
     config.connections.push(connection);
     config.policies.push(policy.clone());
@@ -101,19 +101,19 @@ pub(super) async fn register(
     path: &Path,
     keyring: &Keyring,
     policy: &ManagementPolicy,
-) -> Result<(), Failure> {
+) -> Result<(), CliError> {
     let connection = policy.scope.first().map(|scope| scope.connection);
-    let connection = connection.ok_or_else(|| Failure::not_now("the demo's policy has no scope"))?;
+    let connection = connection.ok_or_else(|| CliError::not_now("the demo's policy has no scope"))?;
     let directory = DemoDirectory::open(path, connection);
-    let Found::One(user) = directory.find(&LoginName::parse(REGISTERED)?).await? else {
-        return Err(Failure::not_now("the embedded directory lacks its first user"));
+    let UserLookup::One(user) = directory.find(&LoginName::parse(REGISTERED_USER)?).await? else {
+        return Err(CliError::not_now("the embedded directory lacks its first user"));
     };
-    let answers = BTreeMap::from(ANSWERS);
+    let answers = BTreeMap::from(PROFILE_ANSWERS);
     let given = policy.qa.questions.iter().filter_map(|question| {
         let answer = *answers.get(question.text.as_str())?;
         let origin = QuestionOrigin::Listed(question.id);
-        let question = AskedQuestion { origin, text: question.text.clone() };
-        Some(Answer::parse(answer.to_owned()).map(|answer| NewAnswer { question, answer }))
+        let question = ProfileQuestion { origin, text: question.text.clone() };
+        Some(SecurityAnswer::parse(answer.to_owned()).map(|answer| NewAnswer { question, answer }))
     });
     let given = given.collect::<Result<Vec<_>, _>>()?;
     let salt = || {
@@ -123,7 +123,7 @@ pub(super) async fn register(
     };
     let profile = QaProfile::register(given, FeatureLevel::CURRENT, HashCost::STANDARD, salt)?;
     let held = directory.read_profile(&user.user).await?;
-    let registered = Registered { profile, made_under: RequirementsDigest::of(&policy.qa) };
+    let registered = RegisteredProfile { profile, made_under: RequirementsDigest::of(&policy.qa) };
     let guid = user.user.guid;
     let sealed = passquorum_sites::seal_profile(keyring, guid, registered, &held)?;
     directory.write_profile(&user.user, &held, Some(&sealed)).await?;
@@ -139,7 +139,8 @@ mod tests {
         let (config, policy) = config().unwrap_or_else(|failure| panic!("{}", failure.message));
         assert_eq!(config.problems(), Vec::new());
         let asked = policy.qa.questions.iter().map(|question| question.text.as_str());
-        let answered = asked.filter(|text| ANSWERS.iter().any(|(question, _)| question == text)).count();
+        let answered =
+            asked.filter(|text| PROFILE_ANSWERS.iter().any(|(question, _)| question == text)).count();
         assert_eq!(answered, policy.qa.answers_to_register());
         let registered = accounts().into_iter().filter(|account| !account.answers.is_empty()).count();
         assert_eq!(registered, 1);

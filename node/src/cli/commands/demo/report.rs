@@ -1,8 +1,8 @@
 //! The output of the demo: one line of JSON for programs, or text for the user.
 
 use super::realm::{DemoAccount, accounts};
-use crate::cli::commands::Failure;
-use crate::cli::commands::fleet::{DemoNode, Fleet};
+use crate::cli::commands::CliError;
+use crate::cli::commands::fleet::{DemoNode, NodeFleet};
 use serde::Serialize;
 use std::fmt::Write as _;
 use std::path::PathBuf;
@@ -33,12 +33,12 @@ struct NodeReport {
 }
 
 impl DemoReport {
-    pub(super) fn new(fleet: &Fleet, api_token: String) -> Result<Self, Failure> {
+    pub(super) fn new(fleet: &NodeFleet, api_token: String) -> Result<Self, CliError> {
         let node = |node: DemoNode| {
             let url = node.config.site_url.as_str();
             Ok(NodeReport {
                 id: node.id,
-                pid: node.pid().ok_or_else(|| Failure::not_now(format!("node {} has stopped", node.id)))?,
+                pid: node.pid().ok_or_else(|| CliError::not_now(format!("node {} has stopped", node.id)))?,
                 self_service: format!("{url}/self-service/"),
                 admin: format!("{url}/admin/"),
                 helpdesk: format!("{url}/helpdesk/"),
@@ -47,7 +47,7 @@ impl DemoReport {
                 restart: node.restart()?,
             })
         };
-        let nodes = fleet.nodes().into_iter().map(node).collect::<Result<Vec<_>, Failure>>()?;
+        let nodes = fleet.nodes().into_iter().map(node).collect::<Result<Vec<_>, CliError>>()?;
         let authority = fleet.first().config.data.keys().join("authority.crt");
         Ok(Self { nodes, accounts: accounts(), api_token, authority, tour: None })
     }

@@ -2,23 +2,23 @@
 //!
 //! Invariant: all of it runs in the process of the demo and listens on loopback only. No node has a route of the tour.
 
-mod front;
 mod guide;
 pub(crate) mod mailbox;
+mod proxy;
 mod sample_history;
 mod sample_realm;
 mod wiki;
 
-use crate::cli::client::Client;
-use crate::cli::commands::Failure;
-use crate::cli::commands::fleet::balancer::Balancer;
-use crate::cli::commands::fleet::site::Site;
-use crate::cli::commands::fleet::{self, Fleet};
-use crate::host::stop::{self, Stopper};
+use crate::cli::client::LocalClient;
+use crate::cli::commands::CliError;
+use crate::cli::commands::fleet::balancer::LoadBalancer;
+use crate::cli::commands::fleet::site::SiteClient;
+use crate::cli::commands::fleet::{self, NodeFleet};
+use crate::host::shutdown::{self, ShutdownTrigger};
 use crate::http::connection;
-use front::Front;
-use guide::Guide;
+use guide::TourGuide;
 use mailbox::Mailbox;
+use proxy::TourProxy;
 use serde_json::{Value, json};
 use std::io;
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
@@ -31,7 +31,7 @@ use tokio::task::JoinSet;
 use wiki::SampleWiki;
 
 /// The file that marks the directory of a tour.
-pub(super) const MARK: &str = "tour";
+pub(super) const MARKER_FILE: &str = "tour";
 /// The distance of the tour's port from that of the first node. The mailbox and the wiki have the next two.
 const PORT_OFFSET: u16 = 10;
 const COUNT_TIMEOUT: Duration = Duration::from_secs(30);
@@ -39,36 +39,36 @@ const COUNT_TIMEOUT: Duration = Duration::from_secs(30);
 /// It stops listening when it is dropped.
 pub(super) struct Tour {
     port: u16,
-    front: Arc<Front>,
+    front: Arc<TourProxy>,
     _listeners: JoinSet<()>,
-    _connections: Stopper,
+    _connections: ShutdownTrigger,
 }
 
 impl Tour {
     /// Takes the ports, before any node starts.
-    pub(super) async fn open(dir: &Path, fleet: Arc<Mutex<Fleet>>) -> Result<Self, Failure> {
+    pub(super) async fn open(dir: &Path, fleet: Arc<Mutex<NodeFleet>>) -> Result<Self, CliError> {
         let (first, nodes) = {
             let fleet = fleet.lock().await;
             (fleet.first().clone(), fleet.nodes())
         };
-        if first.exists() && !dir.join(MARK).exists() {
+        if first.exists() && !dir.join(MARKER_FILE).exists() {
             let why = "has a demo without the tour's sample data; choose an empty or new directory, or leave out --tour";
-            return Err(Failure::usage(format!("{} {why}", dir.display())));
+            return Err(CliError::usage(format!("{} {why}", dir.display())));
         }
         let port =
             first.config.site_address.as_str().parse::<SocketAddr>()?.port().saturating_add(PORT_OFFSET);
         let pages = listen(port).await?;
         let emails = listen(mail_port(port)).await?;
         let passwords = listen(wiki_port(port)).await?;
-        std::fs::write(dir.join(MARK), "")?;
+        std::fs::write(dir.join(MARKER_FILE), "")?;
 
         let mailbox = Mailbox::default();
-        let front = Arc::new(Front::new(port));
+        let front = Arc::new(TourProxy::new(port));
         let wiki = SampleWiki::default();
         let guide =
-            Guide { fleet, nodes, mailbox: mailbox.clone(), wiki: wiki.clone(), origin: front.origin() };
-        let router = front::router(Arc::clone(&front), guide::routes(guide));
-        let (connections, stop) = stop::channel();
+            TourGuide { fleet, nodes, mailbox: mailbox.clone(), wiki: wiki.clone(), origin: front.origin() };
+        let router = proxy::router(Arc::clone(&front), guide::routes(guide));
+        let (connections, stop) = shutdown::channel();
         let mut listeners = JoinSet::new();
         for (sockets, router) in [(pages, router), (passwords, wiki.routes())] {
             for listener in sockets {
@@ -91,7 +91,7 @@ impl Tour {
     }
 
     /// Creates the realm with its sample data, unless it exists.
-    pub(super) async fn create_realm(&self, fleet: &Fleet) -> Result<(), Failure> {
+    pub(super) async fn create_realm(&self, fleet: &NodeFleet) -> Result<(), CliError> {
         if fleet.first().exists() {
             return Ok(());
         }
@@ -99,15 +99,16 @@ impl Tour {
     }
 
     /// Passes requests to the running nodes from now on, and has the users counted for the dashboard.
-    pub(super) async fn begin(&self, fleet: &Fleet) -> Result<(), Failure> {
-        let sites = fleet.nodes().iter().map(|node| Site::of(&node.config)).collect::<Result<_, _>>()?;
-        self.front.forward_to(Balancer::begin(sites));
-        let operator = Client::of(fleet.first().config.data.clone());
+    pub(super) async fn begin(&self, fleet: &NodeFleet) -> Result<(), CliError> {
+        let sites =
+            fleet.nodes().iter().map(|node| SiteClient::of(&node.config)).collect::<Result<_, _>>()?;
+        self.front.forward_to(LoadBalancer::begin(sites));
+        let operator = LocalClient::of(fleet.first().config.data.clone());
         operator.post::<Value>("/api/v1/tasks/run", &json!({ "task": "statistics" })).await?;
         let counted = fleet::until(COUNT_TIMEOUT, || async {
             operator.get::<Value>("/api/v1/tasks").await.ok()?.get("statistics")?.is_object().then_some(())
         });
-        counted.await.ok_or_else(|| Failure::not_now("the sample users were not counted in time"))
+        counted.await.ok_or_else(|| CliError::not_now("the sample users were not counted in time"))
     }
 }
 
@@ -120,9 +121,9 @@ fn wiki_port(port: u16) -> u16 {
 }
 
 /// Listens at both addresses of `localhost`, so that no other program answers at the second. A host may lack IPv6.
-async fn listen(port: u16) -> Result<Vec<TcpListener>, Failure> {
+async fn listen(port: u16) -> Result<Vec<TcpListener>, CliError> {
     let taken = |error: io::Error| {
-        Failure::not_now(format!(
+        CliError::not_now(format!(
             "the tour cannot listen on port {port}: {error}; choose other ports with --base-port"
         ))
     };

@@ -1,8 +1,8 @@
 //! `directory points` and `directory mirror`: the objects in the directory that legacy clients read.
 
-use super::super::{Failure, answer, confirm, data_dir, log, plain};
-use crate::cli::args::{Local, MirrorCommand, PointsCommand, RemovePointArgs};
-use crate::cli::client::Client;
+use super::super::{CliError, answer, confirm, data_dir, log, plain};
+use crate::cli::args::{DataDirArgs, MirrorCommand, PointsCommand, RemovePointArgs};
+use crate::cli::client::LocalClient;
 use http::Method;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::projections::mirror::SectionSize;
@@ -11,23 +11,23 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use std::fmt::Write as _;
 
-const POINTS: &str = "/api/v1/directory/points";
-const MIRROR: &str = "/api/v1/directory/mirror";
+const POINTS_PATH: &str = "/api/v1/directory/points";
+const MIRROR_PATH: &str = "/api/v1/directory/mirror";
 
 #[derive(Deserialize)]
-struct Listing {
+struct ConnectionPointList {
     points: Vec<ListedPoint>,
-    unread: Vec<Unread>,
+    unread: Vec<UnlistedDomain>,
 }
 
 #[derive(Deserialize)]
-struct Unread {
+struct UnlistedDomain {
     domain: String,
     error: String,
 }
 
 #[derive(Deserialize)]
-struct Report {
+struct MirrorSummary {
     domain: Option<String>,
     container: Option<String>,
     #[serde(rename = "true")]
@@ -37,14 +37,14 @@ struct Report {
     advice: Option<String>,
 }
 
-fn client(local: &Local) -> Result<Client, Failure> {
-    Ok(Client::of(data_dir(&local.dir)?))
+fn client(local: &DataDirArgs) -> Result<LocalClient, CliError> {
+    Ok(LocalClient::of(data_dir(&local.dir)?))
 }
 
-pub(super) async fn points(command: PointsCommand) -> Result<(), Failure> {
+pub(super) async fn points(command: PointsCommand) -> Result<(), CliError> {
     match command {
         PointsCommand::List(output) => {
-            let told: Value = client(&output.local)?.get(POINTS).await?;
+            let told: Value = client(&output.local)?.get(POINTS_PATH).await?;
             if output.json {
                 return answer(&told.to_string());
             }
@@ -54,7 +54,7 @@ pub(super) async fn points(command: PointsCommand) -> Result<(), Failure> {
     }
 }
 
-fn render(listing: &Listing) -> String {
+fn render(listing: &ConnectionPointList) -> String {
     let mut out = String::new();
     for point in &listing.points {
         let age = point.age.map_or_else(|| "of unknown age".to_owned(), |age| format!("{age} s old"));
@@ -66,13 +66,13 @@ fn render(listing: &Listing) -> String {
     if listing.points.is_empty() && listing.unread.is_empty() {
         out.push_str("there are no service connection points\n");
     }
-    for Unread { domain, error } in &listing.unread {
+    for UnlistedDomain { domain, error } in &listing.unread {
         let _ = writeln!(out, "{}: NOT READ: {}", plain(domain), plain(error));
     }
     out.trim_end().to_owned()
 }
 
-async fn remove(args: &RemovePointArgs) -> Result<(), Failure> {
+async fn remove(args: &RemovePointArgs) -> Result<(), CliError> {
     let client = client(&args.local)?;
     if !args.yes {
         log(&format!("This removes {}. Clients can no longer find it.", plain(&args.dn)));
@@ -80,27 +80,27 @@ async fn remove(args: &RemovePointArgs) -> Result<(), Failure> {
         confirm::by_name("the organisation's name", &config.general.organisation, "--yes")?;
     }
     let body = json!({ "dn": args.dn }).to_string().into_bytes();
-    client.send(Method::POST, &format!("{POINTS}/remove"), &[], body).await?;
+    client.send(Method::POST, &format!("{POINTS_PATH}/remove"), &[], body).await?;
     answer(&format!("{} was removed", plain(&args.dn)))
 }
 
-pub(super) async fn mirror(command: MirrorCommand) -> Result<(), Failure> {
+pub(super) async fn mirror(command: MirrorCommand) -> Result<(), CliError> {
     match command {
         MirrorCommand::Show(output) => {
-            let told: Value = client(&output.local)?.get(MIRROR).await?;
+            let told: Value = client(&output.local)?.get(MIRROR_PATH).await?;
             if output.json {
                 return answer(&told.to_string());
             }
             answer(&report(&serde_json::from_value(told)?))
         }
         MirrorCommand::Rebuild(local) => {
-            client(&local)?.send(Method::POST, &format!("{MIRROR}/rebuild"), &[], Vec::new()).await?;
+            client(&local)?.send(Method::POST, &format!("{MIRROR_PATH}/rebuild"), &[], Vec::new()).await?;
             answer("the container was removed; the leader writes it again within seconds")
         }
     }
 }
 
-fn report(report: &Report) -> String {
+fn report(report: &MirrorSummary) -> String {
     let Some(container) = &report.container else {
         return "the realm is not mirrored, and publishes no service connection points".to_owned();
     };

@@ -1,16 +1,16 @@
 //! `directory check`: prints which rights of the access account the node found, and how to grant missing ones.
 
-use super::super::{Failure, answer, connection_of, data_dir, plain};
+use super::super::{CliError, answer, connection_of, data_dir, plain};
 use crate::cli::args::CheckArgs;
-use crate::cli::client::Client;
+use crate::cli::client::LocalClient;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::DirectoryKind;
-use passquorum_domain::ports::{Right, RightCheck, RightStatus, RightsReport};
+use passquorum_domain::ports::{AccessRight, RightCheck, RightStatus, RightsReport};
 use serde_json::json;
 
-pub(super) async fn check(args: CheckArgs) -> Result<(), Failure> {
+pub(super) async fn check(args: CheckArgs) -> Result<(), CliError> {
     let CheckArgs { output, alias, ou, user, container } = args;
-    let client = Client::of(data_dir(&output.local.dir)?);
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let connection = connection_of(&config, &alias)?;
     let path = format!("/api/v1/connections/{}/rights", connection.id);
@@ -20,7 +20,7 @@ pub(super) async fn check(args: CheckArgs) -> Result<(), Failure> {
     if report.is_complete() {
         Ok(())
     } else {
-        Err(Failure::failed("some rights are missing or could not be checked"))
+        Err(CliError::failed("some rights are missing or could not be checked"))
     }
 }
 
@@ -40,7 +40,8 @@ fn render(report: &RightsReport, kind: DirectoryKind) -> String {
     for warning in warnings {
         out.push_str(&format!("  warning  {}\n", plain(warning)));
     }
-    let is_granted = |check: &RightCheck| !matches!(check.right, Right::KeepProfile(_) | Right::ChangeUsers);
+    let is_granted =
+        |check: &RightCheck| !matches!(check.right, AccessRight::KeepProfile(_) | AccessRight::ChangeUsers);
     let lacks = |check: &&RightCheck| check.standing != RightStatus::Held;
     let form = if kind.is_windows_domain() { String::new() } else { format!(" --form {}", kind.name()) };
     let delegate =
@@ -72,18 +73,18 @@ fn line(RightCheck { right, at, standing, lacking, example }: &RightCheck, kind:
 }
 
 /// How to grant the right by hand.
-fn grant(right: &Right, kind: DirectoryKind) -> String {
+fn grant(right: &AccessRight, kind: DirectoryKind) -> String {
     let rules = match kind {
         DirectoryKind::Openldap => "olcAccess",
         DirectoryKind::Ds389 => "an ACI",
         DirectoryKind::ActiveDirectory | DirectoryKind::AdLds => return grant_on_windows(right),
     };
     let access = match right {
-        Right::Read(attribute) => format!("read access to {attribute}"),
-        Right::Write(attribute) => format!("write access to {attribute}"),
-        Right::ResetPassword => "write access to userPassword".to_owned(),
-        Right::ReadUser => "read access to the users".to_owned(),
-        Right::ReadPasswordPolicy => {
+        AccessRight::Read(attribute) => format!("read access to {attribute}"),
+        AccessRight::Write(attribute) => format!("write access to {attribute}"),
+        AccessRight::ResetPassword => "write access to userPassword".to_owned(),
+        AccessRight::ReadUser => "read access to the users".to_owned(),
+        AccessRight::ReadPasswordPolicy => {
             "read access to the password policies and their settings in cn=config".to_owned()
         }
         other => return grant_on_windows(other),
@@ -91,39 +92,39 @@ fn grant(right: &Right, kind: DirectoryKind) -> String {
     format!("grant {access} in {rules}")
 }
 
-fn grant_on_windows(right: &Right) -> String {
+fn grant_on_windows(right: &AccessRight) -> String {
     match right {
-        Right::ReadUser => "grant Read on user objects, inherited".to_owned(),
-        Right::Read(attribute) => {
+        AccessRight::ReadUser => "grant Read on user objects, inherited".to_owned(),
+        AccessRight::Read(attribute) => {
             format!("grant Read of the property {attribute} on user objects, inherited")
         }
-        Right::ResetPassword => {
+        AccessRight::ResetPassword => {
             "grant the extended right Reset Password on user objects, inherited".to_owned()
         }
-        Right::Write(attribute) => {
+        AccessRight::Write(attribute) => {
             format!("grant Read and Write of the property {attribute} on user objects, inherited")
         }
-        Right::KeepProfile(attribute) => {
+        AccessRight::KeepProfile(attribute) => {
             format!("{attribute} is too small: choose another profile attribute, such as comment")
         }
-        Right::ChangeUsers => {
+        AccessRight::ChangeUsers => {
             "port 3269 is the global catalog, where nothing can be changed: name the controller without a port".to_owned()
         }
-        Right::ReadPasswordSettings | Right::ReadPasswordPolicy => "grant Read on it and what is in it".to_owned(),
-        Right::MakeConnectionPoint => "grant Create serviceConnectionPoint objects".to_owned(),
-        Right::WriteConnectionPoints => {
+        AccessRight::ReadPasswordSettings | AccessRight::ReadPasswordPolicy => "grant Read on it and what is in it".to_owned(),
+        AccessRight::MakeConnectionPoint => "grant Create serviceConnectionPoint objects".to_owned(),
+        AccessRight::WriteConnectionPoints => {
             "grant Write of adminDescription, keywords and serviceBindingInformation on these objects"
                 .to_owned()
         }
-        Right::RemoveConnectionPoint => "grant Delete serviceConnectionPoint objects".to_owned(),
-        Right::WriteMirror => {
+        AccessRight::RemoveConnectionPoint => "grant Delete serviceConnectionPoint objects".to_owned(),
+        AccessRight::WriteMirror => {
             "grant Create serviceConnectionPoint objects on its parent, or Write on it if it exists"
                 .to_owned()
         }
-        Right::PushPasswords => {
+        AccessRight::PushPasswords => {
             "grant the extended right Read Only Replication Secret Synchronization on the domain".to_owned()
         }
-        Right::PushChanges => "grant the extended right Replication Synchronization on the domain".to_owned(),
+        AccessRight::PushChanges => "grant the extended right Replication Synchronization on the domain".to_owned(),
     }
 }
 
@@ -138,7 +139,7 @@ mod tests {
         let at = dn("OU=People,DC=a");
         let bob = dn("CN=bob,OU=People,DC=a");
         let missing = RightCheck {
-            right: Right::Write("comment".to_owned()),
+            right: AccessRight::Write("comment".to_owned()),
             at,
             standing: RightStatus::Missing,
             lacking: 3,
@@ -151,7 +152,7 @@ mod tests {
         );
         assert!(told.contains("Read and Write of the property comment"), "{told}");
         assert!(line(&missing, DirectoryKind::Openldap).contains("write access to comment in olcAccess"));
-        let held = RightCheck { right: Right::ResetPassword, standing: RightStatus::Held, ..missing };
+        let held = RightCheck { right: AccessRight::ResetPassword, standing: RightStatus::Held, ..missing };
         assert_eq!(
             line(&held, DirectoryKind::ActiveDirectory),
             "  yes      reset passwords of users: OU=People,DC=a\n"

@@ -1,9 +1,9 @@
 //! `directory selftest`: has the node test the domain, prints each result as it arrives, and writes the report.
 
-use super::super::profiles::progress::Lines;
-use super::super::{Failure, answer, confirm, connection_of, data_dir, log, plain, secret_input};
+use super::super::profiles::progress::LineBuffer;
+use super::super::{CliError, answer, confirm, connection_of, data_dir, log, plain, secret_input};
 use crate::cli::args::SelftestArgs;
-use crate::cli::client::Client;
+use crate::cli::client::LocalClient;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{SelfTestOutcome, SelfTestResult};
 use secrecy::ExposeSecret as _;
@@ -13,14 +13,14 @@ use std::fs::File;
 use std::io::Write as _;
 
 #[derive(Deserialize)]
-struct Line {
+struct SelfTestEvent {
     result: Option<SelfTestResult>,
     done: bool,
 }
 
-pub(super) async fn run(args: SelftestArgs) -> Result<(), Failure> {
+pub(super) async fn run(args: SelftestArgs) -> Result<(), CliError> {
     let SelftestArgs { output, alias, ou, account, controller, report, yes } = args;
-    let client = Client::of(data_dir(&output.local.dir)?);
+    let client = LocalClient::of(data_dir(&output.local.dir)?);
     let config: RealmConfig = client.get("/api/v1/config").await?;
     let connection = connection_of(&config, &alias)?;
     if !yes {
@@ -34,10 +34,10 @@ pub(super) async fn run(args: SelftestArgs) -> Result<(), Failure> {
     let password =
         secret_input::line(&format!("The password of {}, then Enter (it is not shown):", plain(&account)))?;
     if password.expose_secret().is_empty() {
-        return Err(Failure::usage(format!("enter the password of {} on standard input", plain(&account))));
+        return Err(CliError::usage(format!("enter the password of {} on standard input", plain(&account))));
     }
     let unwritable =
-        |path: &std::path::Path, error| Failure::usage(format!("cannot write {}: {error}", path.display()));
+        |path: &std::path::Path, error| CliError::usage(format!("cannot write {}: {error}", path.display()));
     let report =
         report.map(|path| File::create(&path).map_err(|error| unwritable(&path, error))).transpose()?;
 
@@ -53,7 +53,7 @@ pub(super) async fn run(args: SelftestArgs) -> Result<(), Failure> {
     let Some(first) = results.iter().find(|result| result.outcome == SelfTestOutcome::Failed) else {
         return Ok(());
     };
-    Err(Failure::failed(format!(
+    Err(CliError::failed(format!(
         "the self-test failed, first at `{}`: {}\nIf the access account lacks a right in the OU, `passquorum directory check --ou` names it.",
         plain(&first.check),
         plain(&first.observed)
@@ -61,16 +61,16 @@ pub(super) async fn run(args: SelftestArgs) -> Result<(), Failure> {
 }
 
 async fn follow(
-    client: &Client,
+    client: &LocalClient,
     path: &str,
     asked: &serde_json::Value,
     results: &mut Vec<SelfTestResult>,
     prints: bool,
-) -> Result<(), Failure> {
+) -> Result<(), CliError> {
     let mut download = client.stream(path, asked).await?;
-    let mut lines = Lines::default();
+    let mut lines = LineBuffer::default();
     while let Ok(Some(piece)) = download.piece().await {
-        for Line { result, done } in lines.take(&piece)? {
+        for SelfTestEvent { result, done } in lines.take(&piece)? {
             if done {
                 return Ok(());
             }
@@ -81,7 +81,7 @@ async fn follow(
             results.push(result);
         }
     }
-    Err(Failure::not_now(
+    Err(CliError::not_now(
         "the connection to the node ended early; run the command again, which also deletes what is left in the OU",
     ))
 }

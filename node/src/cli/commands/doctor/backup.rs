@@ -1,19 +1,19 @@
 //! The check of the last backup's age. The audit records when a backup began, but not whether its file was kept.
 
-use super::report::{Area, Check, CheckVerdict};
-use super::unanswered::{timely, unanswered};
-use crate::cli::client::{Client, ClientError};
+use super::report::{CheckCategory, CheckVerdict, DoctorCheck};
+use super::request::{timely, unanswered};
+use crate::cli::client::{ClientError, LocalClient};
 use passquorum_domain::state::audit::{AuditEvent, AuditRecord};
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_domain::types::utc;
 use serde::Deserialize;
 
-const OLDEST: Span = Span::days(7);
+const MAX_BACKUP_AGE: Span = Span::days(7);
 /// The most records that the API returns at a time.
-const PAGE: u64 = 1000;
+const PAGE_SIZE: u64 = 1000;
 
 #[derive(Deserialize)]
-struct Page {
+struct AuditRecordPage {
     records: Vec<AuditRecord>,
     last: u64,
 }
@@ -27,19 +27,20 @@ enum LastBackup {
     NotSince(Timestamp),
 }
 
-pub(super) async fn age(client: &Client, now: Timestamp) -> Check {
+pub(super) async fn age(client: &LocalClient, now: Timestamp) -> DoctorCheck {
     match timely(last(client, now)).await {
         Ok(last) => judge(last, now),
-        Err(error) => unanswered(Area::Backup, CheckVerdict::Unknown, &error),
+        Err(error) => unanswered(CheckCategory::Backup, CheckVerdict::Unknown, &error),
     }
 }
 
 /// Reads the audit from its end.
-async fn last(client: &Client, now: Timestamp) -> Result<LastBackup, ClientError> {
-    let mut end = client.get::<Page>("/api/v1/audit?limit=1").await?.last;
+async fn last(client: &LocalClient, now: Timestamp) -> Result<LastBackup, ClientError> {
+    let mut end = client.get::<AuditRecordPage>("/api/v1/audit?limit=1").await?.last;
     while end > 0 {
-        let after = end.saturating_sub(PAGE);
-        let Page { records, .. } = client.get(&format!("/api/v1/audit?after={after}&limit={PAGE}")).await?;
+        let after = end.saturating_sub(PAGE_SIZE);
+        let AuditRecordPage { records, .. } =
+            client.get(&format!("/api/v1/audit?after={after}&limit={PAGE_SIZE}")).await?;
         if let Some(backup) = records.iter().rfind(|record| record.event == AuditEvent::BackupBegun) {
             return Ok(LastBackup::At(backup.at));
         }
@@ -52,18 +53,26 @@ async fn last(client: &Client, now: Timestamp) -> Result<LastBackup, ClientError
     Ok(LastBackup::Never)
 }
 
-fn judge(last: LastBackup, now: Timestamp) -> Check {
+fn judge(last: LastBackup, now: Timestamp) -> DoctorCheck {
     let found = |verdict, what| {
-        Area::Backup.found(verdict, what, "Take one, and keep it off this host: passquorum backup FILE")
+        CheckCategory::Backup.found(
+            verdict,
+            what,
+            "Take one, and keep it off this host: passquorum backup FILE",
+        )
     };
     match last {
         LastBackup::At(at) => {
             let what = format!("The last backup began at {}.", utc::format(at));
-            if now.since(at) > OLDEST { found(CheckVerdict::Warning, what) } else { Area::Backup.ok(what) }
+            if now.since(at) > MAX_BACKUP_AGE {
+                found(CheckVerdict::Warning, what)
+            } else {
+                CheckCategory::Backup.ok(what)
+            }
         }
         LastBackup::Never => found(CheckVerdict::Warning, "This realm has no backup.".to_owned()),
         LastBackup::NotSince(since) => found(
-            if now.since(since) > OLDEST { CheckVerdict::Warning } else { CheckVerdict::Unknown },
+            if now.since(since) > MAX_BACKUP_AGE { CheckVerdict::Warning } else { CheckVerdict::Unknown },
             format!("No backup began since {}, and the audit reaches no further back.", utc::format(since)),
         ),
     }

@@ -1,56 +1,62 @@
 //! The check of a domain connection: whether each controller answers this host's node and accepts the access account.
 
-use super::report::{Area, Check, CheckVerdict};
-use super::unanswered::{timely, unanswered};
-use crate::cli::client::Client;
-use crate::realm::controller_check::{PATH, Reply, Tried};
+use super::report::{CheckCategory, CheckVerdict, DoctorCheck};
+use super::request::{timely, unanswered};
+use crate::cli::client::LocalClient;
+use crate::realm::controller_check::{ControllerProbe, ControllerProbeResult, ROUTE_PATH};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::types::ids::ConnectionId;
-use passquorum_sites_engine::configuration::unproven_roles::{REMEDY, groups_to_check};
+use passquorum_sites_engine::configuration::unproven_roles::{REMEDY_TEXT, groups_to_check};
 use serde_json::json;
 
 /// Also names the members of a role's group who get no role from it.
-pub(super) async fn check(client: &Client, config: &RealmConfig, domain: &DomainConnection) -> Vec<Check> {
+pub(super) async fn check(
+    client: &LocalClient,
+    config: &RealmConfig,
+    domain: &DomainConnection,
+) -> Vec<DoctorCheck> {
     let mut checks = connection(client, domain.id, &domain.alias).await;
     let groups = groups_to_check(config, domain);
     if groups.is_empty() || checks.iter().all(|check| check.verdict != CheckVerdict::Ok) {
         return checks;
     }
-    let path = format!("{PATH}/{}/roles", domain.id);
-    let note =
-        |text: String| Area::Directory.found(CheckVerdict::Note, format!("{}: {text}", domain.alias), REMEDY);
+    let path = format!("{ROUTE_PATH}/{}/roles", domain.id);
+    let note = |text: String| {
+        CheckCategory::Directory.found(CheckVerdict::Note, format!("{}: {text}", domain.alias), REMEDY_TEXT)
+    };
     let response: Result<Vec<String>, _> = timely(client.post(&path, &json!(groups))).await;
     match response {
         Ok(notices) => checks.extend(notices.into_iter().map(note)),
-        Err(error) => checks.push(unanswered(Area::Directory, CheckVerdict::Note, &error)),
+        Err(error) => checks.push(unanswered(CheckCategory::Directory, CheckVerdict::Note, &error)),
     }
     checks
 }
 
-pub(crate) async fn connection(client: &Client, id: ConnectionId, alias: &str) -> Vec<Check> {
-    let tried: Vec<Tried> = match timely(client.post(&format!("{PATH}/{id}"), &json!({}))).await {
-        Ok(tried) => tried,
-        Err(error) => return vec![unanswered(Area::Directory, CheckVerdict::Unknown, &error)],
-    };
+pub(crate) async fn connection(client: &LocalClient, id: ConnectionId, alias: &str) -> Vec<DoctorCheck> {
+    let tried: Vec<ControllerProbe> =
+        match timely(client.post(&format!("{ROUTE_PATH}/{id}"), &json!({}))).await {
+            Ok(tried) => tried,
+            Err(error) => return vec![unanswered(CheckCategory::Directory, CheckVerdict::Unknown, &error)],
+        };
     if tried.is_empty() {
         let remedy = "Correct the DNS records, or name the controllers: passquorum connection set --server ldaps://HOST …";
-        return vec![Area::Directory.found(
+        return vec![CheckCategory::Directory.found(
             CheckVerdict::Wrong,
             format!("{alias}: DNS names no controller."),
             remedy,
         )];
     }
     // One controller is enough to serve the users.
-    let serves = tried.iter().any(|tried| matches!(tried.reply, Reply::Serves));
+    let serves = tried.iter().any(|tried| matches!(tried.reply, ControllerProbeResult::Serves));
     let failure = if serves { CheckVerdict::Warning } else { CheckVerdict::Wrong };
-    let check = |Tried { controller, reply }| {
+    let check = |ControllerProbe { controller, reply }| {
         match reply {
-        Reply::Serves => Area::Directory.ok(format!("{alias}: {controller} is reachable and accepts the access account.")),
-        Reply::Fails { why, remedy } => {
+        ControllerProbeResult::Serves => CheckCategory::Directory.ok(format!("{alias}: {controller} is reachable and accepts the access account.")),
+        ControllerProbeResult::Fails { why, remedy } => {
             let remedy = remedy.replace("--alias ALIAS", &format!("--alias {alias}"));
-            Area::Directory.found(failure, format!("{alias}: {controller}: {why}."), remedy)
+            CheckCategory::Directory.found(failure, format!("{alias}: {controller}: {why}."), remedy)
         }
-        Reply::NotAsked => Area::Directory.found(
+        ControllerProbeResult::Skipped => CheckCategory::Directory.found(
             CheckVerdict::Unknown,
             format!("{alias}: {controller} was not asked, because another one refused the account or took all the time."),
             "Fix that one, then run: passquorum doctor --check",

@@ -1,13 +1,13 @@
 //! The results of `doctor --check`, as lines for people, as JSON and as an exit code.
 
-use crate::cli::commands::{Exit, plain};
+use crate::cli::commands::{CliExitCode, plain};
 use passquorum_domain::projections::findings::{Finding, Severity};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
 /// What a check is about. The report has this order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Area {
+pub(crate) enum CheckCategory {
     Realm,
     Clock,
     Disk,
@@ -18,7 +18,7 @@ pub(crate) enum Area {
     Backup,
 }
 
-impl Area {
+impl CheckCategory {
     fn as_str(self) -> &'static str {
         match self {
             Self::Realm => "realm",
@@ -32,8 +32,8 @@ impl Area {
         }
     }
 
-    pub(super) fn ok(self, what: impl Into<String>) -> Check {
-        Check { area: self, verdict: CheckVerdict::Ok, what: what.into(), remedy: None }
+    pub(super) fn ok(self, what: impl Into<String>) -> DoctorCheck {
+        DoctorCheck { area: self, verdict: CheckVerdict::Ok, what: what.into(), remedy: None }
     }
 
     pub(super) fn found(
@@ -41,12 +41,12 @@ impl Area {
         verdict: CheckVerdict,
         what: impl Into<String>,
         remedy: impl Into<String>,
-    ) -> Check {
-        Check { area: self, verdict, what: what.into(), remedy: Some(remedy.into()) }
+    ) -> DoctorCheck {
+        DoctorCheck { area: self, verdict, what: what.into(), remedy: Some(remedy.into()) }
     }
 
     /// A finding of `status`.
-    pub(super) fn adopt(self, Finding { severity, what, remedy }: Finding) -> Check {
+    pub(super) fn adopt(self, Finding { severity, what, remedy }: Finding) -> DoctorCheck {
         let verdict = match severity {
             Severity::Bad => CheckVerdict::Wrong,
             Severity::Warning => CheckVerdict::Warning,
@@ -56,7 +56,7 @@ impl Area {
     }
 }
 
-impl Serialize for Area {
+impl Serialize for CheckCategory {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(self.as_str())
     }
@@ -90,15 +90,15 @@ impl CheckVerdict {
 }
 
 #[derive(Debug, Serialize)]
-pub(crate) struct Check {
-    area: Area,
+pub(crate) struct DoctorCheck {
+    area: CheckCategory,
     pub(super) verdict: CheckVerdict,
     what: String,
     /// What to do, unless all is well.
     remedy: Option<String>,
 }
 
-impl Check {
+impl DoctorCheck {
     /// One line, and the remedy below it. Names and reasons may come from other servers.
     pub(crate) fn in_words(&self) -> String {
         let line = format!("{:<8} {:<13} {}", self.verdict.word(), self.area.as_str(), plain(&self.what));
@@ -109,10 +109,10 @@ impl Check {
     }
 }
 
-pub(super) struct DoctorReport(Vec<Check>);
+pub(super) struct DoctorReport(Vec<DoctorCheck>);
 
 impl DoctorReport {
-    pub(super) fn of(mut checks: Vec<Check>) -> Self {
+    pub(super) fn of(mut checks: Vec<DoctorCheck>) -> Self {
         checks.sort_by_key(|check| check.area);
         Self(checks)
     }
@@ -122,12 +122,12 @@ impl DoctorReport {
     }
 
     /// The codes of monitoring plugins, as with `status --check`.
-    pub(super) fn exit(&self) -> Exit {
+    pub(super) fn exit(&self) -> CliExitCode {
         match self.worst() {
-            CheckVerdict::Ok | CheckVerdict::Note => Exit::Done,
-            CheckVerdict::Unknown => Exit::NotKnown,
-            CheckVerdict::Warning => Exit::Warns,
-            CheckVerdict::Wrong => Exit::Wrong,
+            CheckVerdict::Ok | CheckVerdict::Note => CliExitCode::Success,
+            CheckVerdict::Unknown => CliExitCode::Unknown,
+            CheckVerdict::Warning => CliExitCode::Warning,
+            CheckVerdict::Wrong => CliExitCode::Critical,
         }
     }
 
@@ -136,6 +136,6 @@ impl DoctorReport {
     }
 
     pub(super) fn in_words(&self) -> String {
-        self.0.iter().map(Check::in_words).collect::<Vec<_>>().join("\n")
+        self.0.iter().map(DoctorCheck::in_words).collect::<Vec<_>>().join("\n")
     }
 }

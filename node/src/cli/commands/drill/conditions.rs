@@ -1,40 +1,40 @@
 //! Decides when a drill may run on a real realm, and when it must be stopped.
 
-use super::load::Load;
-use super::rotation::Keys;
-use crate::cli::client::Client;
-use crate::cli::commands::Failure;
+use super::load::LoadGenerator;
+use super::rotation::RotationStatus;
+use crate::cli::client::LocalClient;
+use crate::cli::commands::CliError;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::ports::{ClusterStatus, MemberRole, MemberStatus};
-use passquorum_domain::projections::findings::{BEHIND, Severity, findings};
+use passquorum_domain::projections::findings::{LAG_THRESHOLD, Severity, findings};
 use passquorum_domain::types::ids::NodeId;
 use serde::Deserialize;
 use std::time::Duration;
 use tokio::time::{Instant, interval, timeout};
 
 /// A realm with fewer voters cannot spare one.
-const FEWEST: usize = 3;
-const LOOK: Duration = Duration::from_millis(200);
+const MIN_VOTERS: usize = 3;
+const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// The leader asks each voter every five seconds whether it is up. A voter that was only delayed answers the next
 /// time. One that stays silent for longer counts as gone.
-const HELD_UP: Duration = Duration::from_secs(8);
+const VOTER_TIMEOUT: Duration = Duration::from_secs(8);
 
 #[derive(Deserialize)]
-pub(super) struct Listed {
+pub(super) struct LiveNode {
     pub(super) id: NodeId,
     leaving_since: Option<u64>,
 }
 
 /// A real realm, as one of its voters sees it.
-pub(super) struct Realm {
+pub(super) struct LiveRealm {
     pub(super) name: String,
     pub(super) status: ClusterStatus,
-    pub(super) nodes: Vec<Listed>,
-    keys: Keys,
+    pub(super) nodes: Vec<LiveNode>,
+    keys: RotationStatus,
 }
 
-impl Realm {
-    pub(super) async fn inspect(client: &Client) -> Result<Self, Failure> {
+impl LiveRealm {
+    pub(super) async fn inspect(client: &LocalClient) -> Result<Self, CliError> {
         let config: RealmConfig = client.get("/api/v1/config").await?;
         Ok(Self {
             name: config.general.organisation,
@@ -69,14 +69,14 @@ fn of_status(status: &ClusterStatus) -> Vec<String> {
     let worse = findings(status).into_iter().filter(|finding| finding.severity < Severity::Note);
     let mut found: Vec<String> = worse.map(|finding| finding.what).collect();
     let count = voters(status).count();
-    if count < FEWEST {
+    if count < MIN_VOTERS {
         found.push(format!("the realm has {count} voters and cannot spare one"));
     }
     for voter in voters(status) {
         if voter.answers.is_none() {
             found.push(format!("the leader has not checked node {} yet; try again in a moment", voter.id));
         }
-        if voter.lag.is_none_or(|lag| lag >= BEHIND) {
+        if voter.lag.is_none_or(|lag| lag >= LAG_THRESHOLD) {
             found.push(format!("node {} has not caught up", voter.id));
         }
     }
@@ -92,15 +92,15 @@ pub(super) fn gone(status: &ClusterStatus) -> Option<NodeId> {
 }
 
 /// Returns when the drill must stop: no write was acknowledged for too long, or a voter no longer answers.
-pub(super) async fn broken(load: &Load, client: &Client, patience: Duration) -> Failure {
-    let mut ticks = interval(LOOK);
+pub(super) async fn broken(load: &LoadGenerator, client: &LocalClient, patience: Duration) -> CliError {
+    let mut ticks = interval(POLL_INTERVAL);
     let mut missed: Option<(NodeId, Instant)> = None;
     loop {
         ticks.tick().await;
         let silent = load.silent_for();
         if silent > patience {
             let seconds = silent.as_secs_f64();
-            return Failure::not_now(format!("given up: no write was acknowledged for {seconds:.1} s"));
+            return CliError::not_now(format!("given up: no write was acknowledged for {seconds:.1} s"));
         }
         // A node that does not answer must not delay the check of the load.
         let status = timeout(patience, client.get::<ClusterStatus>("/api/v1/status")).await;
@@ -111,8 +111,8 @@ pub(super) async fn broken(load: &Load, client: &Client, patience: Duration) -> 
         };
         let (_, since) = missed.filter(|(node, _)| *node == voter).unwrap_or((voter, Instant::now()));
         missed = Some((voter, since));
-        if since.elapsed() > HELD_UP {
-            return Failure::not_now(format!("given up: node {voter} no longer answers"));
+        if since.elapsed() > VOTER_TIMEOUT {
+            return CliError::not_now(format!("given up: node {voter} no longer answers"));
         }
     }
 }
@@ -183,7 +183,9 @@ mod tests {
         assert!(after(|status| status.members[2].answers = Some(false)).contains("does not answer"));
         assert!(after(|status| status.members[2].answers = None).contains("has not checked node 3 yet"));
         assert!(after(|status| status.members[1].lag = None).contains("node 2 has not caught up"));
-        assert!(after(|status| status.members[1].lag = Some(BEHIND)).contains("node 2 has not caught up"));
+        assert!(
+            after(|status| status.members[1].lag = Some(LAG_THRESHOLD)).contains("node 2 has not caught up")
+        );
         assert!(after(|status| status.quorum = false).contains("no majority"));
         assert!(after(|status| status.clock_fit = false).contains("clock"));
         assert!(after(|status| status.node = NodeId(9)).contains("has no vote"));

@@ -1,7 +1,7 @@
 //! Collects what happens during a drill and makes the report from it.
 
-use super::load::Past;
-use super::report::{DrillReport, Gathered, milliseconds};
+use super::load::LoadResults;
+use super::report::{DrillReport, DrillResults, milliseconds};
 use crate::cli::args::DrillName;
 use crate::host::env::SystemClock;
 use passquorum_domain::ports::Clock as _;
@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 use tokio::time::Instant;
 
-pub(super) struct Journal {
+pub(super) struct DrillJournal {
     at: Timestamp,
     notes: Vec<(Instant, String)>,
     measures: BTreeMap<&'static str, u64>,
@@ -18,7 +18,7 @@ pub(super) struct Journal {
     faults: Vec<String>,
 }
 
-impl Journal {
+impl DrillJournal {
     pub(super) fn begin() -> Self {
         Self {
             at: SystemClock.now(),
@@ -62,12 +62,12 @@ impl Journal {
         drill: DrillName,
         live: bool,
         nodes: u64,
-        past: Past,
+        past: LoadResults,
         lost: usize,
     ) -> DrillReport {
         let Self { at, notes, measures, remarks, faults } = self;
-        let Past { begun, outcomes, .. } = past;
-        DrillReport::new(Gathered {
+        let LoadResults { begun, outcomes, .. } = past;
+        DrillReport::new(DrillResults {
             drill,
             live,
             nodes,

@@ -5,15 +5,15 @@
 //! A drill starts only on a healthy realm, and only one runs at a time. It stops when writes are no longer
 //! acknowledged. However it ends, it undoes its changes and deletes its labels.
 
-use super::claim::Claim;
-use super::conditions::{Realm, broken, gone};
-use super::journal::Journal;
-use super::load::{Destination, Load, Pace, Past, finds};
-use super::{STEP, failed, first_line, keep, restore_check, rotation};
+use super::conditions::{LiveRealm, broken, gone};
+use super::journal::DrillJournal;
+use super::load::{LoadGenerator, LoadResults, LoadSettings, LoadTarget, finds};
+use super::lock::DrillLock;
+use super::{STEP_TIMEOUT, failed, first_line, keep, restore_check, rotation};
 use crate::cli::args::{DrillArgs, DrillName};
-use crate::cli::client::Client;
+use crate::cli::client::LocalClient;
 use crate::cli::commands::fleet::until;
-use crate::cli::commands::{Failure, confirm, data_dir, log};
+use crate::cli::commands::{CliError, confirm, data_dir, log};
 use crate::host::data_dir::DataDir;
 use crate::host::env::SystemEntropy;
 use crate::server::supervise;
@@ -26,9 +26,9 @@ use std::time::Duration;
 use tokio::signal::unix;
 
 /// The time between two writes. It is not shorter, because each write and each deletion adds a record to the audit.
-const BETWEEN: Duration = Duration::from_millis(100);
+const WRITE_INTERVAL: Duration = Duration::from_millis(100);
 /// Acknowledged writes before and after each step.
-const SOME: usize = 20;
+const WRITES_PER_STEP: usize = 20;
 
 /// Why a drill is not allowed on a real realm.
 fn refused(drill: DrillName) -> Option<&'static str> {
@@ -50,35 +50,35 @@ fn node_dir(args: &DrillArgs) -> PathBuf {
     given.unwrap_or_else(|| PathBuf::from("/var/lib/passquorum"))
 }
 
-pub(super) async fn run(args: DrillArgs) -> Result<(), Failure> {
+pub(super) async fn run(args: DrillArgs) -> Result<(), CliError> {
     let drill = args.drill;
     if let Some(why) = refused(drill) {
-        return Err(Failure::usage(format!("{} is not allowed with --live: {why}", drill.as_str())));
+        return Err(CliError::usage(format!("{} is not allowed with --live: {why}", drill.as_str())));
     }
     let signal = supervise::stop_signal()?;
     // The hangup signal comes when the terminal is closed.
     let mut hangup = unix::signal(unix::SignalKind::hangup())?;
     let data = data_dir(&node_dir(&args))?;
-    let client = Client::of(data.clone());
-    let realm = Realm::inspect(&client).await?;
+    let client = LocalClient::of(data.clone());
+    let realm = LiveRealm::inspect(&client).await?;
     let objections = realm.objections();
     if !objections.is_empty() {
-        return Err(Failure::not_now(format!("nothing was done:\n  {}", objections.join("\n  "))));
+        return Err(CliError::not_now(format!("nothing was done:\n  {}", objections.join("\n  "))));
     }
     log(&format!("{}: {}", drill.as_str(), what_it_does(drill)));
     if !args.yes {
         confirm::by_name("the realm's name", &realm.name, "--yes")?;
     }
-    let claim = Claim::take(&client, drill, realm.status.node).await?;
-    let mut journal = Journal::begin();
+    let claim = DrillLock::take(&client, drill, realm.status.node).await?;
+    let mut journal = DrillJournal::begin();
     let begun = json!({ "event": "begun", "drill": drill.as_str() });
     let in_audit = record(&client, &begun, &mut journal).await;
-    let load = Load::begin(vec![Destination::Node(client.clone())], pace());
+    let load = LoadGenerator::begin(vec![LoadTarget::Node(client.clone())], pace());
     let rehearsed = tokio::select! {
         done = perform(drill, &client, &data, &load, &mut journal) => done,
         why = broken(&load, &client, Duration::from_millis(args.abort_after.0)) => Err(why),
-        _ = signal => Err(Failure::not_now("stopped by a signal")),
-        _ = hangup.recv() => Err(Failure::not_now("stopped by a signal")),
+        _ = signal => Err(CliError::not_now("stopped by a signal")),
+        _ = hangup.recv() => Err(CliError::not_now("stopped by a signal")),
     };
     if let Err(why) = rehearsed {
         log(&why.message);
@@ -107,7 +107,7 @@ pub(super) async fn run(args: DrillArgs) -> Result<(), Failure> {
 }
 
 /// Adds a record to the audit and returns whether that worked.
-async fn record(client: &Client, event: &Value, journal: &mut Journal) -> bool {
+async fn record(client: &LocalClient, event: &Value, journal: &mut DrillJournal) -> bool {
     let body = event.to_string().into_bytes();
     match client.send(Method::POST, "/api/v1/drills", &[], body).await {
         Ok(_) => true,
@@ -128,20 +128,20 @@ fn what_it_does(drill: DrillName) -> &'static str {
     }
 }
 
-fn pace() -> Pace {
+fn pace() -> LoadSettings {
     let name = fresh_uuid(&SystemEntropy).simple().to_string();
     let prefix = format!("drill-live-{}", name.get(..8).unwrap_or(&name));
-    Pace { writers: 1, between: BETWEEN, prefix }
+    LoadSettings { writers: 1, between: WRITE_INTERVAL, prefix }
 }
 
 async fn perform(
     drill: DrillName,
-    client: &Client,
+    client: &LocalClient,
     data: &DataDir,
-    load: &Load,
-    journal: &mut Journal,
-) -> Result<(), Failure> {
-    load.goes_on(SOME).await?;
+    load: &LoadGenerator,
+    journal: &mut DrillJournal,
+) -> Result<(), CliError> {
+    load.goes_on(WRITES_PER_STEP).await?;
     match drill {
         DrillName::RotateKeys => {
             rotation::renew(client, journal).await?;
@@ -151,30 +151,34 @@ async fn perform(
         DrillName::RestoreBackup => restore_check::restore(client, data, load, journal).await?,
         _ => hand_over_and_back(client, load, journal).await?,
     }
-    load.goes_on(SOME).await
+    load.goes_on(WRITES_PER_STEP).await
 }
 
-async fn hand_over_and_back(client: &Client, load: &Load, journal: &mut Journal) -> Result<(), Failure> {
+async fn hand_over_and_back(
+    client: &LocalClient,
+    load: &LoadGenerator,
+    journal: &mut DrillJournal,
+) -> Result<(), CliError> {
     let status: ClusterStatus = client.get("/api/v1/status").await?;
-    let first = status.leader.ok_or_else(|| Failure::not_now("the realm has no leader"))?;
+    let first = status.leader.ok_or_else(|| CliError::not_now("the realm has no leader"))?;
     let next = hand_to(client, None).await?;
     journal.note(format!("node {first} transferred leadership to node {next}"));
-    load.goes_on(SOME).await?;
+    load.goes_on(WRITES_PER_STEP).await?;
     hand_to(client, Some(first)).await?;
     journal.note(format!("node {first} is the leader again"));
     journal.remark("leadership was transferred; no process was stopped");
     Ok(())
 }
 
-async fn hand_to(client: &Client, to: Option<NodeId>) -> Result<NodeId, Failure> {
+async fn hand_to(client: &LocalClient, to: Option<NodeId>) -> Result<NodeId, CliError> {
     let body = to.map_or_else(|| json!({}), |to| json!({ "to": to }));
     let moved: Value = client.post("/api/v1/leader/transfer", &body).await?;
     let leader = moved.get("leader").and_then(Value::as_u64).map(NodeId);
-    leader.ok_or_else(|| Failure::not_now("the node's answer names no leader"))
+    leader.ok_or_else(|| CliError::not_now("the node's answer names no leader"))
 }
 
 /// Transfers leadership to a node, unless it already leads.
-async fn leads_again(client: &Client, first: NodeId) -> Option<()> {
+async fn leads_again(client: &LocalClient, first: NodeId) -> Option<()> {
     let status: ClusterStatus = client.get("/api/v1/status").await.ok()?;
     if status.leader != Some(first) {
         hand_to(client, Some(first)).await.ok()?;
@@ -183,7 +187,13 @@ async fn leads_again(client: &Client, first: NodeId) -> Option<()> {
 }
 
 /// Returns the realm to its earlier state, as far as possible.
-async fn remedy(drill: DrillName, client: &Client, before: &Realm, load: &Load, journal: &mut Journal) {
+async fn remedy(
+    drill: DrillName,
+    client: &LocalClient,
+    before: &LiveRealm,
+    load: &LoadGenerator,
+    journal: &mut DrillJournal,
+) {
     let served = load.serves_again().await.is_ok();
     if served {
         journal.note("writes are acknowledged");
@@ -192,7 +202,7 @@ async fn remedy(drill: DrillName, client: &Client, before: &Realm, load: &Load, 
         && served
         && let Some(first) = before.status.leader
     {
-        match until(STEP, || leads_again(client, first)).await {
+        match until(STEP_TIMEOUT, || leads_again(client, first)).await {
             Some(()) => journal.note(format!("node {first} is the leader")),
             None => journal.remark("leadership could not be transferred back"),
         }
@@ -206,7 +216,7 @@ async fn remedy(drill: DrillName, client: &Client, before: &Realm, load: &Load, 
 
 /// Checks that every acknowledged write is still there, then deletes the labels of the drill. Returns how many writes
 /// are lost.
-async fn clear_away(client: &Client, past: &Past, journal: &mut Journal) -> usize {
+async fn clear_away(client: &LocalClient, past: &LoadResults, journal: &mut DrillJournal) -> usize {
     let mut lost = 0_usize;
     for outcome in past.outcomes.iter().filter(|outcome| outcome.is_acknowledged()) {
         match finds(client, Method::GET, &past.pace.path(outcome.key)).await {

@@ -1,12 +1,12 @@
 //! The load of a drill: writers that do not stop at failures. Each write has a label of its own, and the outcome of
 //! each write is kept.
 
-use super::{STEP, first_line};
+use super::{STEP_TIMEOUT, first_line};
 use crate::cli::client::ApiProblem;
-use crate::cli::client::{Client, ClientError};
-use crate::cli::commands::Failure;
-use crate::cli::commands::fleet::balancer::Balancer;
-use crate::cli::commands::fleet::site::ANSWER_TIMEOUT;
+use crate::cli::client::{ClientError, LocalClient};
+use crate::cli::commands::CliError;
+use crate::cli::commands::fleet::balancer::LoadBalancer;
+use crate::cli::commands::fleet::site::RESPONSE_TIMEOUT;
 use crate::cli::commands::fleet::until;
 use http::{Method, StatusCode};
 use http::{Request, header};
@@ -16,14 +16,14 @@ use std::time::Duration;
 use tokio::task::JoinSet;
 use tokio::time::{Instant, MissedTickBehavior, interval};
 
-pub(super) enum Destination {
+pub(super) enum LoadTarget {
     /// To one node, over its local socket.
-    Node(Client),
+    Node(LocalClient),
     /// To any node that is ready, over the network and with this API token.
-    Balancer(Balancer, String),
+    Balancer(LoadBalancer, String),
 }
 
-impl Destination {
+impl LoadTarget {
     /// Writes a label, or returns why that failed.
     async fn put(&self, path: &str) -> Result<(), String> {
         let value = b"drill".to_vec();
@@ -36,7 +36,7 @@ impl Destination {
                 let request = Request::put(path).header(header::AUTHORIZATION, format!("Bearer {token}"));
                 let request = request.body(value.into()).map_err(|error| first_line(&error))?;
                 let answer =
-                    balancer.send(&request, ANSWER_TIMEOUT).await.map_err(|error| first_line(&error))?;
+                    balancer.send(&request, RESPONSE_TIMEOUT).await.map_err(|error| first_line(&error))?;
                 let refusal = || first_line(&ApiProblem::read(answer.status(), answer.body()));
                 answer.status().is_success().then_some(()).ok_or_else(refusal)
             }
@@ -45,7 +45,7 @@ impl Destination {
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct Pace {
+pub(super) struct LoadSettings {
     pub(super) writers: usize,
     /// The least time between two writes of a writer.
     pub(super) between: Duration,
@@ -53,7 +53,7 @@ pub(super) struct Pace {
     pub(super) prefix: String,
 }
 
-impl Pace {
+impl LoadSettings {
     /// The pace for a temporary cluster.
     pub(super) fn full() -> Self {
         Self { writers: 4, between: Duration::from_millis(20), prefix: "drill".to_owned() }
@@ -69,7 +69,7 @@ impl Pace {
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct Outcome {
+pub(super) struct LoadWrite {
     pub(super) key: u64,
     pub(super) begun: Instant,
     pub(super) ended: Instant,
@@ -77,7 +77,7 @@ pub(super) struct Outcome {
     pub(super) failure: Option<String>,
 }
 
-impl Outcome {
+impl LoadWrite {
     pub(super) fn is_acknowledged(&self) -> bool {
         self.failure.is_none()
     }
@@ -85,39 +85,39 @@ impl Outcome {
 
 /// Whether the object of a request exists. A realm that has no quorum for a moment cannot answer, so it is asked
 /// again: that is not a lost write.
-pub(super) async fn finds(client: &Client, method: Method, path: &str) -> Result<bool, Failure> {
-    let found = until(STEP, || async {
+pub(super) async fn finds(client: &LocalClient, method: Method, path: &str) -> Result<bool, CliError> {
+    let found = until(STEP_TIMEOUT, || async {
         match client.send(method.clone(), path, &[], Vec::new()).await {
             Ok(_) => Some(Ok(true)),
             Err(ClientError::Refused(problem)) if problem.status == StatusCode::NOT_FOUND => Some(Ok(false)),
             Err(ClientError::Refused(problem)) if problem.is_temporary() => None,
-            Err(error) => Some(Err(Failure::from(error))),
+            Err(error) => Some(Err(CliError::from(error))),
         }
     });
-    found.await.unwrap_or_else(|| Err(Failure::not_now("the realm did not answer in time")))
+    found.await.unwrap_or_else(|| Err(CliError::not_now("the realm did not answer in time")))
 }
 
-pub(super) struct Load {
-    pub(super) pace: Pace,
+pub(super) struct LoadGenerator {
+    pub(super) pace: LoadSettings,
     begun: Instant,
-    outcomes: Arc<Mutex<Vec<Outcome>>>,
+    outcomes: Arc<Mutex<Vec<LoadWrite>>>,
     /// The first number that no writer has taken.
     next_key: Arc<AtomicU64>,
     writers: JoinSet<()>,
 }
 
-pub(super) struct Past {
-    pub(super) pace: Pace,
+pub(super) struct LoadResults {
+    pub(super) pace: LoadSettings,
     pub(super) begun: Instant,
     /// In the order in which they ended.
-    pub(super) outcomes: Vec<Outcome>,
+    pub(super) outcomes: Vec<LoadWrite>,
     /// Writes below this number have started. Some may have been interrupted, and have no outcome.
     pub(super) keys: u64,
 }
 
-impl Load {
+impl LoadGenerator {
     /// Starts the writers. A writer whose write failed continues with the next destination.
-    pub(super) fn begin(destinations: Vec<Destination>, pace: Pace) -> Self {
+    pub(super) fn begin(destinations: Vec<LoadTarget>, pace: LoadSettings) -> Self {
         let outcomes = Arc::new(Mutex::new(Vec::new()));
         let next_key = Arc::new(AtomicU64::new(0));
         let destinations = Arc::new(destinations);
@@ -140,7 +140,7 @@ impl Load {
                     if failure.is_some() {
                         destination = turn.next();
                     }
-                    locked(&outcomes).push(Outcome { key, begun, ended: Instant::now(), failure });
+                    locked(&outcomes).push(LoadWrite { key, begun, ended: Instant::now(), failure });
                 }
             });
         }
@@ -148,17 +148,17 @@ impl Load {
     }
 
     /// Waits for so many more acknowledged writes.
-    pub(super) async fn goes_on(&self, more: usize) -> Result<(), Failure> {
+    pub(super) async fn goes_on(&self, more: usize) -> Result<(), CliError> {
         let goal = self.acknowledged().saturating_add(more);
-        let reached = until(STEP, || async { (self.acknowledged() >= goal).then_some(()) });
-        reached.await.ok_or_else(|| Failure::not_now("too few writes were acknowledged in time"))
+        let reached = until(STEP_TIMEOUT, || async { (self.acknowledged() >= goal).then_some(()) });
+        reached.await.ok_or_else(|| CliError::not_now("too few writes were acknowledged in time"))
     }
 
     /// Waits for the acknowledgement of a write that starts after this call.
-    pub(super) async fn serves_again(&self) -> Result<(), Failure> {
+    pub(super) async fn serves_again(&self) -> Result<(), CliError> {
         let now = Instant::now();
-        let served = until(STEP, || async { self.acknowledged_since(now).then_some(()) });
-        served.await.ok_or_else(|| Failure::not_now("writes are no longer acknowledged"))
+        let served = until(STEP_TIMEOUT, || async { self.acknowledged_since(now).then_some(()) });
+        served.await.ok_or_else(|| CliError::not_now("writes are no longer acknowledged"))
     }
 
     fn acknowledged(&self) -> usize {
@@ -187,14 +187,19 @@ impl Load {
     }
 
     /// Stops the writers and returns the outcome of each write.
-    pub(super) async fn end(mut self) -> Past {
+    pub(super) async fn end(mut self) -> LoadResults {
         self.writers.shutdown().await;
         let mut outcomes = std::mem::take(&mut *locked(&self.outcomes));
         outcomes.sort_by_key(|outcome| outcome.ended);
-        Past { pace: self.pace, begun: self.begun, outcomes, keys: self.next_key.load(Ordering::Relaxed) }
+        LoadResults {
+            pace: self.pace,
+            begun: self.begun,
+            outcomes,
+            keys: self.next_key.load(Ordering::Relaxed),
+        }
     }
 }
 
-fn locked(outcomes: &Mutex<Vec<Outcome>>) -> MutexGuard<'_, Vec<Outcome>> {
+fn locked(outcomes: &Mutex<Vec<LoadWrite>>) -> MutexGuard<'_, Vec<LoadWrite>> {
     outcomes.lock().unwrap_or_else(PoisonError::into_inner)
 }

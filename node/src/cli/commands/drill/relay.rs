@@ -8,16 +8,16 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 
-const PIECE: usize = 16 * 1024;
+const BUFFER_BYTES: usize = 16 * 1024;
 
 /// Stops when it is dropped.
-pub(super) struct Relay {
+pub(super) struct TcpRelay {
     pub(super) address: SocketAddr,
     open: watch::Sender<bool>,
     _listener: JoinSet<()>,
 }
 
-impl Relay {
+impl TcpRelay {
     /// Starts a relay to this address.
     pub(super) async fn begin(to: SocketAddr) -> io::Result<Self> {
         let listener = TcpListener::bind(("127.0.0.1", 0)).await?;
@@ -64,7 +64,7 @@ async fn pump(
     mut to: tokio::net::tcp::OwnedWriteHalf,
     mut gate: watch::Receiver<bool>,
 ) -> io::Result<()> {
-    let mut piece = vec![0; PIECE];
+    let mut piece = vec![0; BUFFER_BYTES];
     loop {
         let length = from.read(&mut piece).await?;
         opened(&mut gate).await?;
@@ -87,7 +87,7 @@ mod tests {
     #[tokio::test]
     async fn nothing_passes_a_relay_that_is_cut_and_everything_does_once_it_is_mended() {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let relay = Relay::begin(listener.local_addr().unwrap()).await.unwrap();
+        let relay = TcpRelay::begin(listener.local_addr().unwrap()).await.unwrap();
         let mut near = TcpStream::connect(relay.address).await.unwrap();
         let (mut far, _) = listener.accept().await.unwrap();
         near.write_all(b"a").await.unwrap();

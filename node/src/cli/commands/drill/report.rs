@@ -1,6 +1,6 @@
 //! The report of a drill, as JSON and as text with a diagram.
 
-use super::load::Outcome;
+use super::load::LoadWrite;
 use crate::cli::args::DrillName;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
@@ -11,16 +11,16 @@ use std::time::Duration;
 use tokio::time::Instant;
 
 /// The width of the diagram in columns.
-const WIDTH: usize = 80;
-const BARS: [char; 9] = [' ', '▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];
+const DIAGRAM_WIDTH: usize = 80;
+const BAR_CHARS: [char; 9] = [' ', '▁', '▂', '▃', '▄', '▅', '▆', '▇', '█'];
 
-pub(super) struct Gathered {
+pub(super) struct DrillResults {
     pub(super) drill: DrillName,
     pub(super) live: bool,
     pub(super) nodes: u64,
     pub(super) at: Timestamp,
     pub(super) begun: Instant,
-    pub(super) outcomes: Vec<Outcome>,
+    pub(super) outcomes: Vec<LoadWrite>,
     pub(super) notes: Vec<(Instant, String)>,
     /// Lost acknowledged writes, including those that this drill is expected to lose.
     pub(super) lost: usize,
@@ -33,7 +33,7 @@ pub(super) struct Gathered {
 }
 
 pub(super) struct DrillReport {
-    of: Gathered,
+    of: DrillResults,
     failed: usize,
     /// The longest time between two acknowledged writes.
     rto: Duration,
@@ -43,7 +43,7 @@ pub(super) struct DrillReport {
 }
 
 impl DrillReport {
-    pub(super) fn new(of: Gathered) -> Self {
+    pub(super) fn new(of: DrillResults) -> Self {
         let since = |at: Instant| at.saturating_duration_since(of.begun);
         let acknowledged: Vec<Duration> = of
             .outcomes
@@ -138,11 +138,11 @@ pub(super) fn milliseconds(time: Duration) -> u64 {
 
 /// Draws the number of times in each part of the whole as bars.
 fn picture(times: &[Duration], whole: Duration) -> String {
-    let mut counts = [0_usize; WIDTH];
+    let mut counts = [0_usize; DIAGRAM_WIDTH];
     let whole = whole.as_micros().max(1);
     for time in times {
-        let place = time.as_micros().saturating_mul(WIDTH as u128) / whole;
-        let place = usize::try_from(place).unwrap_or(WIDTH).min(WIDTH - 1);
+        let place = time.as_micros().saturating_mul(DIAGRAM_WIDTH as u128) / whole;
+        let place = usize::try_from(place).unwrap_or(DIAGRAM_WIDTH).min(DIAGRAM_WIDTH - 1);
         if let Some(count) = counts.get_mut(place) {
             *count = count.saturating_add(1);
         }
@@ -150,8 +150,8 @@ fn picture(times: &[Duration], whole: Duration) -> String {
     let most = counts.iter().copied().max().unwrap_or(0).max(1);
     let bar = |count: usize| {
         // Rounds up, so that a single write is visible.
-        let height = count.saturating_mul(BARS.len() - 1).div_ceil(most);
-        BARS.get(height).copied().unwrap_or(' ')
+        let height = count.saturating_mul(BAR_CHARS.len() - 1).div_ceil(most);
+        BAR_CHARS.get(height).copied().unwrap_or(' ')
     };
     counts.into_iter().map(bar).collect()
 }
@@ -160,15 +160,15 @@ fn picture(times: &[Duration], whole: Duration) -> String {
 mod tests {
     use super::*;
 
-    fn outcome(begun: Instant, ended: u64, acknowledged: bool) -> Outcome {
+    fn outcome(begun: Instant, ended: u64, acknowledged: bool) -> LoadWrite {
         let at = begun + Duration::from_millis(ended);
-        Outcome { key: ended, begun: at, ended: at, failure: (!acknowledged).then(|| "refused".to_owned()) }
+        LoadWrite { key: ended, begun: at, ended: at, failure: (!acknowledged).then(|| "refused".to_owned()) }
     }
 
     fn report(begun: Instant, faults: &[&str]) -> DrillReport {
         let outcomes = [(100, true), (200, true), (300, false), (900, true), (1000, true)]
             .map(|(at, yes)| outcome(begun, at, yes));
-        DrillReport::new(Gathered {
+        DrillReport::new(DrillResults {
             drill: DrillName::KillLeader,
             live: false,
             nodes: 3,
@@ -209,7 +209,7 @@ mod tests {
     fn the_picture_shows_where_nothing_was_acknowledged() {
         let times: Vec<Duration> = (0..40).chain(60..80).map(Duration::from_secs).collect();
         let drawn = picture(&times, Duration::from_secs(80));
-        assert_eq!(drawn.chars().count(), WIDTH);
+        assert_eq!(drawn.chars().count(), DIAGRAM_WIDTH);
         assert_eq!(drawn.chars().filter(|bar| *bar == ' ').count(), 20);
     }
 }

@@ -1,18 +1,18 @@
 //! The live drill that restores a backup of the real realm into a temporary folder and compares the two. No node is
 //! started from it: that node would act as the realm's leader and write to the domain.
 
-use super::journal::Journal;
-use super::load::Load;
+use super::journal::DrillJournal;
+use super::load::LoadGenerator;
 use super::{failed, own_command};
 use crate::background::backup::Backup;
 use crate::cli::args::OpenArgs;
-use crate::cli::client::Client;
-use crate::cli::commands::{Failure, open_file};
+use crate::cli::client::LocalClient;
+use crate::cli::commands::{CliError, open_file};
 use crate::host::data_dir::DataDir;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::state::audit::verify_chain;
 use passquorum_domain::state::label::LabelKey;
-use passquorum_domain::state::{CellKey, State};
+use passquorum_domain::state::{CellKey, RealmState};
 use passquorum_raft::survey;
 use std::fs::DirBuilder;
 use std::io;
@@ -21,16 +21,16 @@ use std::path::{Path, PathBuf};
 use tokio::time::Instant;
 
 /// Nothing listens on these addresses, because the restored node is not started.
-const NOWHERE: [&str; 4] = ["--site-address", "127.0.0.1:1", "--cluster-address", "127.0.0.1:1"];
+const UNUSED_ADDRESS_ARGS: [&str; 4] = ["--site-address", "127.0.0.1:1", "--cluster-address", "127.0.0.1:1"];
 
 /// A file system in memory.
-const MEMORY: &str = "/dev/shm";
+const TMPFS_DIR: &str = "/dev/shm";
 
 /// A folder that only this user can read, since it holds the realm and its key. Dropping it deletes the folder.
-struct Scratch(PathBuf);
+struct PrivateTempDir(PathBuf);
 
-impl Scratch {
-    fn make(data: &DataDir) -> Result<Self, Failure> {
+impl PrivateTempDir {
+    fn make(data: &DataDir) -> Result<Self, CliError> {
         let folder = Self::place(data)?;
         let made = (|| {
             if folder.exists() {
@@ -46,9 +46,13 @@ impl Scratch {
     /// In memory if the host has such a file system. The place depends only on the data directory, so that a drill
     /// finds and deletes what a killed one has left.
     fn place(data: &DataDir) -> io::Result<PathBuf> {
-        if Path::new(MEMORY).is_dir() {
+        if Path::new(TMPFS_DIR).is_dir() {
             let own = data.path().metadata()?;
-            return Ok(Path::new(MEMORY).join(format!("passquorum-rehearsal-{}-{}", own.dev(), own.ino())));
+            return Ok(Path::new(TMPFS_DIR).join(format!(
+                "passquorum-rehearsal-{}-{}",
+                own.dev(),
+                own.ino()
+            )));
         }
         DataDir::at(&data.drills()).create()?;
         Ok(data.drills().join("rehearsal"))
@@ -59,7 +63,7 @@ impl Scratch {
     }
 }
 
-impl Drop for Scratch {
+impl Drop for PrivateTempDir {
     fn drop(&mut self) {
         if let Err(error) = std::fs::remove_dir_all(&self.0) {
             tracing::warn!(folder = %self.0.display(), %error, "could not remove the rehearsal's folder; remove it yourself");
@@ -68,12 +72,12 @@ impl Drop for Scratch {
 }
 
 pub(super) async fn restore(
-    client: &Client,
+    client: &LocalClient,
     data: &DataDir,
-    load: &Load,
-    journal: &mut Journal,
-) -> Result<(), Failure> {
-    let scratch = Scratch::make(data)?;
+    load: &LoadGenerator,
+    journal: &mut DrillJournal,
+) -> Result<(), CliError> {
+    let scratch = PrivateTempDir::make(data)?;
     let file = scratch.text("realm.backup");
     let key = scratch.text("key");
     let node = scratch.text("node");
@@ -86,7 +90,8 @@ pub(super) async fn restore(
     journal.note("a backup is taken");
 
     let begun = Instant::now();
-    let restore = [["restore", &file, "--key", &key, "--name", "rehearsal"].as_slice(), &NOWHERE].concat();
+    let restore =
+        [["restore", &file, "--key", &key, "--name", "rehearsal"].as_slice(), &UNUSED_ADDRESS_ARGS].concat();
     own_command(Path::new(&node), &restore).await?;
     let restored = survey(&DataDir::at(Path::new(&node)).store()).await?;
     journal.measure_time("restore_ms", begun.elapsed());
@@ -106,7 +111,7 @@ pub(super) async fn restore(
     Ok(())
 }
 
-async fn own_command_of(arguments: &[&str]) -> Result<String, Failure> {
+async fn own_command_of(arguments: &[&str]) -> Result<String, CliError> {
     let ran = tokio::process::Command::new(std::env::current_exe()?)
         .args(arguments)
         .kill_on_drop(true)
@@ -118,7 +123,7 @@ async fn own_command_of(arguments: &[&str]) -> Result<String, Failure> {
     Ok(String::from_utf8_lossy(&ran.stdout).trim().to_owned())
 }
 
-fn has(state: &State, label: &str) -> bool {
+fn has(state: &RealmState, label: &str) -> bool {
     LabelKey::parse(label).is_ok_and(|key| state.label(&key).is_some())
 }
 
@@ -135,7 +140,7 @@ fn stays(key: &CellKey) -> bool {
     )
 }
 
-fn compare_with_backup(backup: &State, restored: &State, journal: &mut Journal) {
+fn compare_with_backup(backup: &RealmState, restored: &RealmState, journal: &mut DrillJournal) {
     let keys: Vec<CellKey> = backup.cell_keys().filter(stays).collect();
     let differ = keys.iter().filter(|key| backup.cell(key) != restored.cell(key)).count();
     journal.measure("cells_compared", keys.len() as u64);
@@ -147,7 +152,11 @@ fn compare_with_backup(backup: &State, restored: &State, journal: &mut Journal) 
     }
 }
 
-async fn compare_with_realm(client: &Client, restored: &State, journal: &mut Journal) -> Result<(), Failure> {
+async fn compare_with_realm(
+    client: &LocalClient,
+    restored: &RealmState,
+    journal: &mut DrillJournal,
+) -> Result<(), CliError> {
     let Some(config) = restored.config() else {
         journal.fault("the restored backup has no configuration");
         return Ok(());

@@ -3,10 +3,10 @@
 //! cluster. One node goes back to it and forward again, and then the upgrade is finalised.
 
 use super::cluster::DrillCluster;
-use super::{STEP, failed};
-use crate::cli::client::Client;
-use crate::cli::commands::Failure;
-use crate::cli::commands::fleet::{Fleet, until};
+use super::{STEP_TIMEOUT, failed};
+use crate::cli::client::LocalClient;
+use crate::cli::commands::CliError;
+use crate::cli::commands::fleet::{NodeFleet, until};
 use crate::config::file;
 use crate::host::secret_file;
 use passquorum_domain::ports::UpgradeStatus;
@@ -19,9 +19,9 @@ use tokio::io::{AsyncBufReadExt as _, BufReader};
 use tokio::process::Command;
 
 /// How long a stopping node keeps serving, so that the load balancer notices.
-const DRAIN: Duration = Duration::from_secs(3);
+const DRAIN_PERIOD: Duration = Duration::from_secs(3);
 
-pub(super) async fn roll(cluster: &mut DrillCluster, earlier: Option<&Path>) -> Result<(), Failure> {
+pub(super) async fn roll(cluster: &mut DrillCluster, earlier: Option<&Path>) -> Result<(), CliError> {
     let own = std::env::current_exe()?;
     let earlier = earlier.map(std::path::absolute).transpose()?;
     match &earlier {
@@ -35,7 +35,7 @@ pub(super) async fn roll(cluster: &mut DrillCluster, earlier: Option<&Path>) -> 
             let same = version(&own).await?;
             cluster.journal.remark(format!("a rolling restart of {same}"));
             for place in 1..=cluster.size() {
-                cluster.fleet.alter(place, |node| node.config.drain = DRAIN);
+                cluster.fleet.alter(place, |node| node.config.drain = DRAIN_PERIOD);
             }
             cluster.begin().await?;
         }
@@ -58,7 +58,7 @@ pub(super) async fn roll(cluster: &mut DrillCluster, earlier: Option<&Path>) -> 
 }
 
 /// Finalises the upgrade, if the two programs support different feature levels.
-async fn finish(cluster: &mut DrillCluster) -> Result<(), Failure> {
+async fn finish(cluster: &mut DrillCluster) -> Result<(), CliError> {
     let status = upgrade_status(cluster, 1).await?;
     let level = status.supported;
     if status.level >= level {
@@ -69,7 +69,7 @@ async fn finish(cluster: &mut DrillCluster) -> Result<(), Failure> {
     }
     cluster.passquorum(1, &["upgrade", "finalise"]).await?;
     for place in 1..=cluster.size() {
-        let raised = until(STEP, || async {
+        let raised = until(STEP_TIMEOUT, || async {
             (upgrade_status(cluster, place).await.ok()?.level == level).then_some(())
         });
         if raised.await.is_none() {
@@ -80,12 +80,12 @@ async fn finish(cluster: &mut DrillCluster) -> Result<(), Failure> {
     Ok(())
 }
 
-async fn upgrade_status(cluster: &DrillCluster, place: u64) -> Result<UpgradeStatus, Failure> {
-    Ok(Client::of(cluster.node(place)?.config.data).get("/api/v1/upgrade").await?)
+async fn upgrade_status(cluster: &DrillCluster, place: u64) -> Result<UpgradeStatus, CliError> {
+    Ok(LocalClient::of(cluster.node(place)?.config.data).get("/api/v1/upgrade").await?)
 }
 
 /// Stops a node, starts it with this program, and waits until all nodes are ready.
-async fn replace(cluster: &mut DrillCluster, place: u64, program: &Path) -> Result<(), Failure> {
+async fn replace(cluster: &mut DrillCluster, place: u64, program: &Path) -> Result<(), CliError> {
     cluster.end(place).await?;
     cluster.fleet.alter(place, |node| node.run_with(program));
     cluster.start(place).await?;
@@ -94,21 +94,21 @@ async fn replace(cluster: &mut DrillCluster, place: u64, program: &Path) -> Resu
     cluster.more_load().await
 }
 
-async fn version(program: &Path) -> Result<String, Failure> {
+async fn version(program: &Path) -> Result<String, CliError> {
     let ran = Command::new(program).arg("--version").stdin(Stdio::null()).output().await;
-    let ran = ran.map_err(|error| Failure::usage(format!("{}: {error}", program.display())))?;
+    let ran = ran.map_err(|error| CliError::usage(format!("{}: {error}", program.display())))?;
     Ok(String::from_utf8_lossy(&ran.stdout).trim().to_owned())
 }
 
 /// Lets an earlier program create the cluster, and starts the nodes with it.
-async fn found_with(cluster: &mut DrillCluster, earlier: &Path) -> Result<(), Failure> {
+async fn found_with(cluster: &mut DrillCluster, earlier: &Path) -> Result<(), CliError> {
     let base_port = cluster.base_port()?;
     cluster.token = found(earlier, &cluster.dir, cluster.size(), base_port).await?;
     let voters = u16::try_from(cluster.size()).unwrap_or(u16::MAX);
-    cluster.fleet = Fleet::plan(&cluster.dir, voters, base_port)?;
+    cluster.fleet = NodeFleet::plan(&cluster.dir, voters, base_port)?;
     for place in 1..=cluster.size() {
         cluster.fleet.alter(place, |node| {
-            node.config.drain = DRAIN;
+            node.config.drain = DRAIN_PERIOD;
             node.run_with(earlier);
         });
         let node = cluster.node(place)?;
@@ -119,7 +119,7 @@ async fn found_with(cluster: &mut DrillCluster, earlier: &Path) -> Result<(), Fa
 }
 
 /// Runs the `demo` command of a program until the cluster exists. Returns a token for the operators' API.
-async fn found(program: &Path, dir: &Path, nodes: u64, base_port: u16) -> Result<String, Failure> {
+async fn found(program: &Path, dir: &Path, nodes: u64, base_port: u16) -> Result<String, CliError> {
     let mut demo = Command::new(program)
         .args([
             "demo",
@@ -138,7 +138,7 @@ async fn found(program: &Path, dir: &Path, nodes: u64, base_port: u16) -> Result
         .spawn()?;
     let mut line = String::new();
     if let Some(out) = demo.stdout.take() {
-        tokio::time::timeout(STEP, BufReader::new(out).read_line(&mut line)).await??;
+        tokio::time::timeout(STEP_TIMEOUT, BufReader::new(out).read_line(&mut line)).await??;
     }
     let told: Value = serde_json::from_str(&line)
         .map_err(|_| failed(format!("{} demo created no cluster", program.display())))?;

@@ -3,7 +3,7 @@
 //! positive ones. While no node is ready, all of them get requests. A refused connection is tried at the next node. A
 //! failed request is not tried again, so what a drill counts as failed would have failed for a real client.
 
-use super::site::{Site, SiteError};
+use super::site::{SiteClient, SiteClientError};
 use bytes::Bytes;
 use http::{Request, Response};
 use std::io;
@@ -15,32 +15,32 @@ use tokio::time::interval;
 
 /// The time between two readiness checks of a node. A node that stops must go on serving for twice as long: its
 /// `site.drain`.
-const CHECK: Duration = Duration::from_secs(1);
+const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 /// The number of equal answers in a row after which a node counts as ready or not ready. While leadership moves, no
 /// node is ready for a moment.
-const IN_A_ROW: u32 = 2;
+const READINESS_THRESHOLD: u32 = 2;
 
 struct Backend {
-    site: Site,
+    site: SiteClient,
     ready: AtomicBool,
 }
 
-pub(in crate::cli::commands) struct Balancer {
+pub(in crate::cli::commands) struct LoadBalancer {
     backends: Arc<Vec<Backend>>,
     turn: AtomicUsize,
     _checks: JoinSet<()>,
 }
 
-impl Balancer {
+impl LoadBalancer {
     /// Starts the checks. Nodes count as ready until a check says otherwise.
-    pub(in crate::cli::commands) fn begin(sites: Vec<Site>) -> Self {
+    pub(in crate::cli::commands) fn begin(sites: Vec<SiteClient>) -> Self {
         let backends = sites.into_iter().map(|site| Backend { site, ready: AtomicBool::new(true) });
         let backends: Arc<Vec<Backend>> = Arc::new(backends.collect());
         let mut checks = JoinSet::new();
         for place in 0..backends.len() {
             let backends = Arc::clone(&backends);
             checks.spawn(async move {
-                let mut ticks = interval(CHECK);
+                let mut ticks = interval(CHECK_INTERVAL);
                 let mut against = 0_u32;
                 while let Some(backend) = backends.get(place) {
                     ticks.tick().await;
@@ -48,7 +48,7 @@ impl Balancer {
                     let ready = said.is_ok_and(|said| said.status().is_success());
                     let differs = ready != backend.ready.load(Ordering::Relaxed);
                     against = if differs { against.saturating_add(1) } else { 0 };
-                    if against >= IN_A_ROW {
+                    if against >= READINESS_THRESHOLD {
                         backend.ready.store(ready, Ordering::Relaxed);
                         against = 0;
                     }
@@ -63,7 +63,7 @@ impl Balancer {
         &self,
         request: &Request<Bytes>,
         limit: Duration,
-    ) -> Result<Response<Bytes>, SiteError> {
+    ) -> Result<Response<Bytes>, SiteClientError> {
         let turn = self.turn.fetch_add(1, Ordering::Relaxed) % self.backends.len().max(1);
         let round = || self.backends.iter().cycle().skip(turn).take(self.backends.len());
         let ready: Vec<_> = round().filter(|backend| backend.ready.load(Ordering::Relaxed)).collect();
@@ -71,7 +71,7 @@ impl Balancer {
         let mut refused = io::Error::other("there is no node");
         for Backend { site, .. } in asked {
             match site.send(request.clone(), limit).await {
-                Err(SiteError::Connect(error)) => refused = error,
+                Err(SiteClientError::Connect(error)) => refused = error,
                 answered => return answered,
             }
         }

@@ -1,8 +1,8 @@
 //! A client of a node's HTTPS sites, as on another host. It accepts only certificates of the realm's authority.
 
-use crate::cli::commands::Failure;
+use crate::cli::commands::CliError;
 use crate::config::{NodeConfig, SiteUrl};
-use crate::http::connection::{AskError, ask};
+use crate::http::connection::{HttpRequestError, ask};
 use bytes::Bytes;
 use http::{HeaderValue, Request, Response, header};
 use http_body_util::Full;
@@ -17,38 +17,38 @@ use std::time::Duration;
 use tokio::net::TcpStream;
 use tokio_rustls::TlsConnector;
 
-pub(in crate::cli::commands) const ANSWER_TIMEOUT: Duration = Duration::from_secs(10);
+pub(in crate::cli::commands) const RESPONSE_TIMEOUT: Duration = Duration::from_secs(10);
 
 #[derive(Debug, thiserror::Error)]
-pub(in crate::cli::commands) enum SiteError {
+pub(in crate::cli::commands) enum SiteClientError {
     #[error("no connection: {0}")]
     Connect(#[from] io::Error),
     /// The connection broke.
     #[error(transparent)]
-    Ask(#[from] AskError),
+    Http(#[from] HttpRequestError),
     /// The request is not valid HTTP.
     #[error(transparent)]
     Request(#[from] http::Error),
     #[error("no answer within {} seconds", .0.as_secs())]
-    Late(Duration),
+    Timeout(Duration),
 }
 
 #[derive(Clone)]
-pub(in crate::cli::commands) struct Site {
+pub(in crate::cli::commands) struct SiteClient {
     address: String,
     name: ServerName<'static>,
     tls: TlsConnector,
 }
 
-impl Site {
-    pub(in crate::cli::commands) fn of(node: &NodeConfig) -> Result<Self, Failure> {
+impl SiteClient {
+    pub(in crate::cli::commands) fn of(node: &NodeConfig) -> Result<Self, CliError> {
         Self::at(&node.site_url, &node.data.keys().join("authority.crt"))
     }
 
-    fn at(url: &SiteUrl, authority: &Path) -> Result<Self, Failure> {
+    fn at(url: &SiteUrl, authority: &Path) -> Result<Self, CliError> {
         let mut roots = RootCertStore::empty();
         let certificate = CertificateDer::from_pem_file(authority)
-            .map_err(|error| Failure::not_now(format!("{}: {error}", authority.display())))?;
+            .map_err(|error| CliError::not_now(format!("{}: {error}", authority.display())))?;
         roots.add(certificate)?;
         let mut tls = rustls::ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
             .with_protocol_versions(&[&rustls::version::TLS13])?
@@ -61,8 +61,8 @@ impl Site {
         Ok(Self { address, name, tls: TlsConnector::from(Arc::new(tls)) })
     }
 
-    pub(in crate::cli::commands) async fn get(&self, path: &str) -> Result<Response<Bytes>, SiteError> {
-        self.send(Request::get(path).body(Bytes::new())?, ANSWER_TIMEOUT).await
+    pub(in crate::cli::commands) async fn get(&self, path: &str) -> Result<Response<Bytes>, SiteClientError> {
+        self.send(Request::get(path).body(Bytes::new())?, RESPONSE_TIMEOUT).await
     }
 
     /// Sends a request over a new connection, like a first-time visitor.
@@ -70,7 +70,7 @@ impl Site {
         &self,
         mut request: Request<Bytes>,
         limit: Duration,
-    ) -> Result<Response<Bytes>, SiteError> {
+    ) -> Result<Response<Bytes>, SiteClientError> {
         let host = HeaderValue::try_from(&self.address).map_err(http::Error::from)?;
         request.headers_mut().entry(header::HOST).or_insert(host);
         let asked = async {
@@ -79,6 +79,6 @@ impl Site {
             let stream = self.tls.connect(self.name.clone(), stream).await?;
             Ok(ask(stream, request.map(Full::new)).await?)
         };
-        tokio::time::timeout(limit, asked).await.unwrap_or(Err(SiteError::Late(limit)))
+        tokio::time::timeout(limit, asked).await.unwrap_or(Err(SiteClientError::Timeout(limit)))
     }
 }

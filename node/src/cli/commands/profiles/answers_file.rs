@@ -3,9 +3,9 @@
 //! one line leaves out only the user of that line.
 
 use super::code_page;
-use super::separated::{self, OPEN_QUOTE, Row};
-use super::workbook::{self, ERROR_VALUE};
-use crate::cli::commands::{Failure, plain};
+use super::delimited::{self, InputRow, UNCLOSED_QUOTE_ERROR};
+use super::workbook::{self, FORMULA_ERROR};
+use crate::cli::commands::{CliError, plain};
 use crate::host::bounded_file;
 use passquorum_text::{same, visible};
 use serde_json::{Value, json};
@@ -17,7 +17,7 @@ use std::path::Path;
 use zeroize::Zeroizing;
 
 /// The number of users in one request.
-const BATCH: usize = 100;
+const MAX_BATCH_USERS: usize = 100;
 /// A request ends after this many bytes. With one more user it still fits the API's 1 MiB.
 const BATCH_BYTES: usize = 256 * 1024;
 const MAX_FILE_MIB: u64 = 128;
@@ -25,16 +25,16 @@ const MAX_CELL_CHARACTERS: usize = 1000;
 /// A policy may ask for hundreds of answers, so their size is limited and not their number.
 const MAX_USER_KIB: usize = 512;
 /// The columns. Their order does not matter, and other columns are ignored.
-const COLUMNS: [&str; 3] = ["user", "question", "answer"];
+const COLUMN_NAMES: [&str; 3] = ["user", "question", "answer"];
 /// How many lines may precede the line with the column names.
-const TITLES: usize = 20;
+const MAX_LINES_BEFORE_HEADER: usize = 20;
 
-const TOO_MANY: &str =
+const EXTRA_CELLS_ERROR: &str =
     "there are more cells than columns; put cells that contain a separator in quotation marks";
-const SHORTENED: &str = "the spreadsheet saved this answer in a shortened form; widen its column or format it as text, and save again";
+const SHORTENED_ANSWER_ERROR: &str = "the spreadsheet saved this answer in a shortened form; widen its column or format it as text, and save again";
 
 #[derive(Debug, PartialEq)]
-pub(super) struct Answers {
+pub(super) struct AnswersFile {
     /// The users with their answers, in batches, in the order in which they first occur.
     pub(super) batches: Vec<Vec<Value>>,
     /// The errors, with line numbers and without answers.
@@ -45,35 +45,35 @@ pub(super) struct Answers {
     pub(super) warnings: Vec<String>,
 }
 
-impl Answers {
+impl AnswersFile {
     /// How many users are in the file.
     pub(super) fn people(&self) -> usize {
         self.batches.iter().map(Vec::len).sum::<usize>().saturating_add(self.left_out)
     }
 }
 
-pub(super) fn read(file: &Path, encoding: Option<&str>) -> Result<Answers, Failure> {
+pub(super) fn read(file: &Path, encoding: Option<&str>) -> Result<AnswersFile, CliError> {
     let (name, opened) = match file == Path::new("-") {
         true => ("standard input".to_owned(), stdin().as_fd().try_clone_to_owned().map(File::from)),
         false => (file.display().to_string(), File::open(file)),
     };
     let saved = opened.and_then(|opened| bounded_file::read_at_most(opened, MAX_FILE_MIB));
-    let saved = Zeroizing::new(saved.map_err(|error| Failure::usage(format!("{name}: {error}")))?);
+    let saved = Zeroizing::new(saved.map_err(|error| CliError::usage(format!("{name}: {error}")))?);
     let answers = parse(&saved, &name, encoding)?;
     if answers.people() == 0 {
-        return Err(Failure::usage(format!("{name}: there are no answers below the names of the columns")));
+        return Err(CliError::usage(format!("{name}: there are no answers below the names of the columns")));
     }
     Ok(answers)
 }
 
-pub(super) fn parse(saved: &[u8], name: &str, encoding: Option<&str>) -> Result<Answers, Failure> {
+pub(super) fn parse(saved: &[u8], name: &str, encoding: Option<&str>) -> Result<AnswersFile, CliError> {
     let read = if workbook::is_one(saved) { of_workbook(saved) } else { of_text(saved, encoding) };
-    let mut answers = read.map_err(|why| Failure::usage(format!("{name}: {why}")))?;
+    let mut answers = read.map_err(|why| CliError::usage(format!("{name}: {why}")))?;
     answers.warnings.iter_mut().for_each(|warning| *warning = format!("{name}: {warning}"));
     Ok(answers)
 }
 
-fn of_workbook(saved: &[u8]) -> Result<Answers, String> {
+fn of_workbook(saved: &[u8]) -> Result<AnswersFile, String> {
     let sheets = workbook::sheets(saved)?;
     let found = sheets.iter().find_map(|sheet| Some((sheet, table(sheet.rows())?)));
     let (sheet, (columns, rows)) = found.ok_or_else(no_columns)?;
@@ -92,13 +92,13 @@ fn of_workbook(saved: &[u8]) -> Result<Answers, String> {
     Ok(answers)
 }
 
-fn of_text(saved: &[u8], encoding: Option<&str>) -> Result<Answers, String> {
+fn of_text(saved: &[u8], encoding: Option<&str>) -> Result<AnswersFile, String> {
     let (text, assumption) = code_page::text(saved, encoding)?;
-    let separators = separated::separators(&text);
+    let separators = delimited::separators(&text);
     let mut tables = separators.into_iter().filter_map(|separator| {
-        let (columns, _) = table(separated::rows(&text, separator, COLUMNS.len()))?;
+        let (columns, _) = table(delimited::rows(&text, separator, COLUMN_NAMES.len()))?;
         // The width of a row helps to distinguish line breaks in a cell from rows after a missing quotation mark.
-        table(separated::rows(&text, separator, columns.width))
+        table(delimited::rows(&text, separator, columns.width))
     });
     let (columns, rows) = tables.next().ok_or_else(no_columns)?;
     let mut answers = people(columns, rows);
@@ -107,7 +107,7 @@ fn of_text(saved: &[u8], encoding: Option<&str>) -> Result<Answers, String> {
 }
 
 fn no_columns() -> String {
-    format!("the first line must name the columns {}", COLUMNS.join(", "))
+    format!("the first line must name the columns {}", COLUMN_NAMES.join(", "))
 }
 
 /// The positions of the columns.
@@ -120,24 +120,25 @@ struct ColumnPositions {
 }
 
 /// Finds the line that names the columns. Titles may precede it.
-fn table<R: Iterator<Item = Row>>(mut rows: R) -> Option<(ColumnPositions, R)> {
-    let places = rows.by_ref().take(TITLES).find_map(|row| {
+fn table<R: Iterator<Item = InputRow>>(mut rows: R) -> Option<(ColumnPositions, R)> {
+    let places = rows.by_ref().take(MAX_LINES_BEFORE_HEADER).find_map(|row| {
         let named = |column: &'static str| {
             let cells = row.cells.iter().enumerate();
             cells
                 .filter(move |(_, cell)| cell.as_ref().is_ok_and(|cell| same(cell, column)))
                 .map(|(place, _)| place)
         };
-        let [Some(user), Some(question), Some(answer)] = COLUMNS.map(|column| named(column).next()) else {
+        let [Some(user), Some(question), Some(answer)] = COLUMN_NAMES.map(|column| named(column).next())
+        else {
             return None;
         };
-        let repeated = COLUMNS.into_iter().find(|column| named(column).count() > 1);
+        let repeated = COLUMN_NAMES.into_iter().find(|column| named(column).count() > 1);
         Some(ColumnPositions { columns: [user, question, answer], width: row.cells.len(), repeated })
     })?;
     Some((places, rows))
 }
 
-fn people(places: ColumnPositions, rows: impl Iterator<Item = Row>) -> Answers {
+fn people(places: ColumnPositions, rows: impl Iterator<Item = InputRow>) -> AnswersFile {
     let mut order: BTreeMap<String, usize> = BTreeMap::new();
     let mut people: Vec<(String, Vec<Value>, usize)> = Vec::new();
     let mut faults = Vec::new();
@@ -180,7 +181,7 @@ fn people(places: ColumnPositions, rows: impl Iterator<Item = Row>) -> Answers {
     let repeated = places
         .repeated
         .map(|column| format!("several columns are named {column}, and only the first was read"));
-    Answers {
+    AnswersFile {
         batches,
         faults,
         left_out: faulty.len().saturating_add(nameless),
@@ -194,7 +195,7 @@ fn batches(people: impl Iterator<Item = Value>) -> Vec<Vec<Value>> {
     for person in people {
         let size = person.to_string().len();
         match batches.last_mut() {
-            Some(batch) if batch.len() < BATCH && bytes < BATCH_BYTES => batch.push(person),
+            Some(batch) if batch.len() < MAX_BATCH_USERS && bytes < BATCH_BYTES => batch.push(person),
             _ => {
                 bytes = 0;
                 batches.push(vec![person]);
@@ -206,12 +207,12 @@ fn batches(people: impl Iterator<Item = Value>) -> Vec<Vec<Value>> {
 }
 
 /// Returns user, question and answer of a row. An error comes with the user, if the row names one.
-fn answer_of(places: ColumnPositions, row: &Row) -> Result<[String; 3], (Option<String>, String)> {
+fn answer_of(places: ColumnPositions, row: &InputRow) -> Result<[String; 3], (Option<String>, String)> {
     let cell = |place: usize| match row.cells.get(place) {
         Some(Ok(text)) if text.chars().nth(MAX_CELL_CHARACTERS).is_some() => {
             Err("a cell has more than 1,000 characters")
         }
-        Some(Ok(text)) if is_error_value(text) => Err(ERROR_VALUE),
+        Some(Ok(text)) if is_error_value(text) => Err(FORMULA_ERROR),
         other => other.cloned().unwrap_or(Ok(String::new())),
     };
     let [user, question, answer] = places.columns.map(cell);
@@ -219,22 +220,23 @@ fn answer_of(places: ColumnPositions, row: &Row) -> Result<[String; 3], (Option<
     let user = user.map(|user| visible(&user).trim().to_owned());
     let named = user.as_ref().ok().filter(|user| !user.is_empty()).cloned();
     let wrong = |why: &str| (named.clone(), why.to_owned());
-    if let Some(why) = row.cells.iter().find_map(|cell| cell.as_ref().err().filter(|why| **why == OPEN_QUOTE))
+    if let Some(why) =
+        row.cells.iter().find_map(|cell| cell.as_ref().err().filter(|why| **why == UNCLOSED_QUOTE_ERROR))
     {
         return Err(wrong(why));
     }
     let mut beyond = row.cells.iter().skip(places.width);
     if beyond.any(|cell| cell.as_ref().is_ok_and(|cell| !cell.is_empty())) {
-        return Err(wrong(TOO_MANY));
+        return Err(wrong(EXTRA_CELLS_ERROR));
     }
     let [user, question, answer] = match (user, question, answer) {
         (Ok(user), Ok(question), Ok(answer)) => [user, question, answer],
         (Err(why), ..) | (_, Err(why), _) | (.., Err(why)) => return Err(wrong(why)),
     };
-    let empty = COLUMNS.into_iter().zip([&user, &question, &answer]).find(|(_, text)| text.is_empty());
+    let empty = COLUMN_NAMES.into_iter().zip([&user, &question, &answer]).find(|(_, text)| text.is_empty());
     match empty {
         Some((column, _)) => Err(wrong(&format!("the {column} is empty"))),
-        None if is_shortened(&answer) => Err(wrong(SHORTENED)),
+        None if is_shortened(&answer) => Err(wrong(SHORTENED_ANSWER_ERROR)),
         None => Ok([user, question, answer]),
     }
 }

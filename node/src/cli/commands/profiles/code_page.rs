@@ -4,7 +4,7 @@ use passquorum_text::{decode, decode_as};
 use zeroize::Zeroizing;
 
 /// No Western word has this many accented letters in a row.
-const GARBLED: usize = 4;
+const MIN_GARBLED_RUN_LEN: usize = 4;
 
 /// Returns the text, and a warning if its code page was assumed.
 pub(super) fn text(
@@ -27,8 +27,9 @@ pub(super) fn text(
             index + 1
         ));
     }
-    let is_garbled =
-        |line: &str| line.split(|letter: char| letter.is_ascii()).any(|run| run.chars().count() >= GARBLED);
+    let is_garbled = |line: &str| {
+        line.split(|letter: char| letter.is_ascii()).any(|run| run.chars().count() >= MIN_GARBLED_RUN_LEN)
+    };
     match text.lines().position(is_garbled) {
         Some(index) => Err(format!(
             "line {} is neither UTF-8 nor Western text; save the file as UTF-8, or name its code page, such as --encoding windows-1251",

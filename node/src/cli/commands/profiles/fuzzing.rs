@@ -3,13 +3,13 @@
 
 #![expect(clippy::expect_used, reason = "a finding is a panic")]
 
-use super::answers_file::{Answers, parse};
-use super::separated::{Row, rows, separators};
+use super::answers_file::{AnswersFile, parse};
+use super::delimited::{InputRow, rows, separators};
 use super::workbook;
 use passquorum_text::decode;
 use serde_json::Value;
 
-const COLUMNS: &str = "user,question,answer\n";
+const HEADER_LINE: &str = "user,question,answer\n";
 
 /// A text as rows, with each separator that it may have. All that stands on the lines of a row is in its cells, or one of them says
 /// why it cannot be read.
@@ -22,7 +22,7 @@ pub(crate) fn separated_values(data: &[u8]) {
     for separator in separators {
         let is_kept = |letter: &char| !letter.is_whitespace() && !['"', separator].contains(letter);
         for width in [1, 3] {
-            let rows: Vec<Row> = rows(&decoded.text, separator, width).collect();
+            let rows: Vec<InputRow> = rows(&decoded.text, separator, width).collect();
             let has_rows = decoded.text.lines().count() >= start;
             assert_eq!(rows.first().map(|first| first.line), has_rows.then_some(start));
             let ends = rows.iter().skip(1).map(|next| next.line - 1).chain([lines.len()]);
@@ -48,7 +48,7 @@ pub(crate) fn answers_files(data: &[u8]) {
         taken_again(&answers);
     }
     let Ok(decoded) = decode(data) else { return };
-    let text = format!("{COLUMNS}{}", decoded.text);
+    let text = format!("{HEADER_LINE}{}", decoded.text);
     let answers = parse(text.as_bytes(), "file", None).expect("the columns are named");
     let taken = taken_again(&answers);
     let rows = rows(&text, ',', 3).skip(1).filter(|row| !row.is_empty()).count();
@@ -58,9 +58,9 @@ pub(crate) fn answers_files(data: &[u8]) {
 }
 
 /// Writes the answers as a table and reads that. Returns how many there are.
-fn taken_again(answers: &Answers) -> usize {
+fn taken_again(answers: &AnswersFile) -> usize {
     assert_eq!(answers.left_out == 0, answers.faults.is_empty());
-    let mut table = COLUMNS.to_owned();
+    let mut table = HEADER_LINE.to_owned();
     let mut count = 0;
     for person in answers.batches.iter().flatten() {
         for answer in person.get("answers").and_then(Value::as_array).into_iter().flatten() {
@@ -71,8 +71,12 @@ fn taken_again(answers: &Answers) -> usize {
         }
     }
     let again = parse(table.as_bytes(), "file", None).expect("the columns are named");
-    let expected =
-        Answers { batches: answers.batches.clone(), faults: Vec::new(), left_out: 0, warnings: Vec::new() };
+    let expected = AnswersFile {
+        batches: answers.batches.clone(),
+        faults: Vec::new(),
+        left_out: 0,
+        warnings: Vec::new(),
+    };
     assert_eq!(again, expected);
     count
 }

@@ -1,18 +1,18 @@
 //! `methods`: lists and removes the credentials of a user, assigns passcodes, and prints the report of users who have only security questions.
 
-use super::progress::Lines;
+use super::progress::LineBuffer;
 use crate::cli::args::{
-    FirstPasswordArgs, ListMethodsArgs, MethodsCommand, Output, PasscodeArgs, RemoveMethodsArgs,
+    FirstPasswordArgs, ListMethodsArgs, MethodsCommand, OutputArgs, PasscodeArgs, RemoveMethodsArgs,
 };
-use crate::cli::client::Client;
-use crate::cli::commands::{Failure, answer, data_dir, day, log, plain};
+use crate::cli::client::LocalClient;
+use crate::cli::commands::{CliError, answer, data_dir, day, log, plain};
 use passquorum_domain::authentication::credential::CredentialKind;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_domain::types::utc;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(), Failure> {
+pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(), CliError> {
     match command {
         MethodsCommand::List(ListMethodsArgs { output, user }) => {
             of_user(&output, "/api/v1/methods/list", &json!({ "name": user }), "registered").await
@@ -38,24 +38,24 @@ pub(in crate::cli::commands) async fn run(command: MethodsCommand) -> Result<(),
     }
 }
 
-async fn passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) -> Result<(), Failure> {
+async fn passcode(PasscodeArgs { output, user, hours }: &PasscodeArgs) -> Result<(), CliError> {
     #[derive(Deserialize)]
-    struct Assigned {
+    struct PasscodeResponse {
         user: String,
         passcode: String,
     }
     let body = json!({ "name": user, "hours": hours });
     let told: Value =
-        Client::of(data_dir(&output.local.dir)?).post("/api/v1/methods/passcode", &body).await?;
+        LocalClient::of(data_dir(&output.local.dir)?).post("/api/v1/methods/passcode", &body).await?;
     if output.json {
         return answer(&told.to_string());
     }
-    let Assigned { user, passcode } = serde_json::from_value(told)?;
+    let PasscodeResponse { user, passcode } = serde_json::from_value(told)?;
     log(&format!("{} can use this once within {hours} h, under I Have a Passcode:", plain(&user)));
     answer(&plain(&passcode))
 }
 
-async fn first_password(args: &FirstPasswordArgs) -> Result<(), Failure> {
+async fn first_password(args: &FirstPasswordArgs) -> Result<(), CliError> {
     #[derive(Deserialize)]
     struct SentLink {
         to: String,
@@ -64,7 +64,8 @@ async fn first_password(args: &FirstPasswordArgs) -> Result<(), Failure> {
     }
     let FirstPasswordArgs { output, user, to, valid_from, language } = args;
     let body = json!({ "name": user, "to": to, "valid_from": valid_from, "language": language });
-    let told: Value = Client::of(data_dir(&output.local.dir)?).post("/api/v1/first-password", &body).await?;
+    let told: Value =
+        LocalClient::of(data_dir(&output.local.dir)?).post("/api/v1/first-password", &body).await?;
     if output.json {
         return answer(&told.to_string());
     }
@@ -76,11 +77,11 @@ async fn first_password(args: &FirstPasswordArgs) -> Result<(), Failure> {
 #[derive(Deserialize)]
 struct UserMethods {
     user: String,
-    credentials: Vec<Credential>,
+    credentials: Vec<CredentialListEntry>,
 }
 
 #[derive(Deserialize)]
-struct Credential {
+struct CredentialListEntry {
     id: String,
     kind: CredentialKind,
     name: String,
@@ -90,14 +91,14 @@ struct Credential {
 }
 
 /// Prints the credentials that the node answers with. `what` says what is true of them.
-async fn of_user(output: &Output, path: &str, body: &Value, what: &str) -> Result<(), Failure> {
-    let told: Value = Client::of(data_dir(&output.local.dir)?).post(path, body).await?;
+async fn of_user(output: &OutputArgs, path: &str, body: &Value, what: &str) -> Result<(), CliError> {
+    let told: Value = LocalClient::of(data_dir(&output.local.dir)?).post(path, body).await?;
     if output.json {
         return answer(&told.to_string());
     }
     let UserMethods { user, credentials } = serde_json::from_value(told)?;
     answer(&format!("{}: {} {what}", plain(&user), credentials.len()))?;
-    for Credential { id, kind, name, added, last_used, codes_left } in credentials {
+    for CredentialListEntry { id, kind, name, added, last_used, codes_left } in credentials {
         let about = match codes_left {
             Some(left) => format!(", {left} left"),
             None if name.is_empty() => String::new(),
@@ -111,12 +112,12 @@ async fn of_user(output: &Output, path: &str, body: &Value, what: &str) -> Resul
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-struct Line {
+struct MethodsReportLine {
     seen: u64,
     found: u64,
     failed: u64,
     users: Vec<FoundUser>,
-    problems: Vec<Problem>,
+    problems: Vec<MethodsReportProblem>,
     done: bool,
 }
 
@@ -127,23 +128,24 @@ struct FoundUser {
 }
 
 #[derive(Deserialize)]
-struct Problem {
+struct MethodsReportProblem {
     user: String,
     code: String,
     why: String,
 }
 
-async fn report(output: &Output) -> Result<(), Failure> {
-    let mut download = Client::of(data_dir(&output.local.dir)?).stream_get("/api/v1/methods/report").await?;
-    let mut lines = Lines::default();
-    let mut last = Line::default();
+async fn report(output: &OutputArgs) -> Result<(), CliError> {
+    let mut download =
+        LocalClient::of(data_dir(&output.local.dir)?).stream_get("/api/v1/methods/report").await?;
+    let mut lines = LineBuffer::default();
+    let mut last = MethodsReportLine::default();
     let mut users = Vec::new();
     if !output.json {
         answer("user,dn")?;
     }
     while let Some(piece) = download.piece().await? {
-        for mut line in lines.take::<Line>(&piece)? {
-            for Problem { user, code, why } in &line.problems {
+        for mut line in lines.take::<MethodsReportLine>(&piece)? {
+            for MethodsReportProblem { user, code, why } in &line.problems {
                 log(&format!("{}: {}: {}", plain(user), plain(code), plain(why)));
             }
             if output.json {
@@ -155,8 +157,8 @@ async fn report(output: &Output) -> Result<(), Failure> {
             last = line;
         }
     }
-    let Line { seen, found, failed, done: true, .. } = last else {
-        return Err(Failure::not_now("the connection to the node ended early; run the command again"));
+    let MethodsReportLine { seen, found, failed, done: true, .. } = last else {
+        return Err(CliError::not_now("the connection to the node ended early; run the command again"));
     };
     if output.json {
         answer(&json!({ "seen": seen, "found": found, "failed": failed, "users": users }).to_string())?;
@@ -165,7 +167,7 @@ async fn report(output: &Output) -> Result<(), Failure> {
     }
     match failed {
         0 => Ok(()),
-        _ => Err(Failure::failed(format!(
+        _ => Err(CliError::failed(format!(
             "the report is incomplete: {failed} users or domains could not be read"
         ))),
     }

@@ -1,29 +1,29 @@
 //! Reads workbooks of spreadsheets. A cell that displays something other than its contents, such as a date, is
 //! refused, because no user could type it. Memory follows the cells that are filled, not their position.
 
-use super::separated::Row;
+use super::delimited::InputRow;
 use calamine::{
     Data, Ods, OdsError, Reader as _, Sheets, Xls, XlsError, Xlsx, XlsxError, open_workbook_auto_from_rs,
 };
 use std::collections::BTreeMap;
 use std::io::Cursor;
 
-const SHOWN_OTHERWISE: &str = "the spreadsheet stores this as a date or a number and displays it differently; \
+const FORMATTED_CELL_ERROR: &str = "the spreadsheet stores this as a date or a number and displays it differently; \
  format the column as text and type it again, or save as CSV";
-pub(super) const ERROR_VALUE: &str =
+pub(super) const FORMULA_ERROR: &str =
     "this is a spreadsheet's error value, such as #N/A; correct the formula and save again";
 /// Spreadsheets round numbers above this.
-const EXACT: f64 = 1e15;
+const MAX_EXACT_NUMBER: f64 = 1e15;
 /// The width of an Excel sheet.
 const MAX_COLUMNS: u32 = 16_384;
 
-type Cell = Result<String, &'static str>;
+type SheetCell = Result<String, &'static str>;
 
 #[derive(Default)]
-pub(super) struct Sheet {
+pub(super) struct Worksheet {
     pub(super) name: String,
     /// The cells that are not blank, by row and column.
-    cells: BTreeMap<u32, Vec<(u32, Cell)>>,
+    cells: BTreeMap<u32, Vec<(u32, SheetCell)>>,
     /// Whether it has numbers whose format is unknown. The library reads formats only from xlsx files.
     pub(super) has_unformatted_numbers: bool,
 }
@@ -33,7 +33,7 @@ pub(super) fn is_one(saved: &[u8]) -> bool {
     saved.starts_with(b"PK\x03\x04") || saved.starts_with(b"\xd0\xcf\x11\xe0")
 }
 
-pub(super) fn sheets(saved: &[u8]) -> Result<Vec<Sheet>, String> {
+pub(super) fn sheets(saved: &[u8]) -> Result<Vec<Worksheet>, String> {
     read(saved).map_err(|error| match has_password(saved) {
         true => "this workbook is protected by a password; save a copy without one, and delete it after the import".to_owned(),
         false => format!("this workbook cannot be read ({error}); save it as xlsx or CSV"),
@@ -46,11 +46,11 @@ fn has_password(saved: &[u8]) -> bool {
         || matches!(Ods::new(Cursor::new(saved)), Err(OdsError::Password))
 }
 
-fn read(saved: &[u8]) -> Result<Vec<Sheet>, calamine::Error> {
+fn read(saved: &[u8]) -> Result<Vec<Worksheet>, calamine::Error> {
     let mut book = open_workbook_auto_from_rs(Cursor::new(saved))?;
     let tables = book.sheets_metadata().iter().filter(|sheet| sheet.typ == calamine::SheetType::WorkSheet);
     let mut sheets: Vec<_> =
-        tables.map(|sheet| Sheet { name: sheet.name.clone(), ..Sheet::default() }).collect();
+        tables.map(|sheet| Worksheet { name: sheet.name.clone(), ..Worksheet::default() }).collect();
     for sheet in &mut sheets {
         let name = sheet.name.clone();
         match &mut book {
@@ -88,7 +88,7 @@ fn read(saved: &[u8]) -> Result<Vec<Sheet>, calamine::Error> {
     Ok(sheets)
 }
 
-impl Sheet {
+impl Worksheet {
     fn add(&mut self, row: u32, column: u32, value: &Data, format: Option<&str>) {
         self.has_unformatted_numbers |= format.is_none() && matches!(value, Data::Int(_) | Data::Float(_));
         let text = shown(value, format.unwrap_or("General"));
@@ -98,7 +98,7 @@ impl Sheet {
     }
 
     /// The rows that are not empty.
-    pub(super) fn rows(&self) -> impl Iterator<Item = Row> {
+    pub(super) fn rows(&self) -> impl Iterator<Item = InputRow> {
         self.cells.iter().map(|(row, filled)| {
             let width = filled.iter().map(|(column, _)| *column as usize + 1).max().unwrap_or_default();
             let mut cells = vec![Ok(String::new()); width];
@@ -107,19 +107,21 @@ impl Sheet {
                     cell.clone_from(text);
                 }
             }
-            Row { line: *row as usize + 1, cells }
+            InputRow { line: *row as usize + 1, cells }
         })
     }
 }
 
-fn shown(value: &Data, format: &str) -> Cell {
+fn shown(value: &Data, format: &str) -> SheetCell {
     let number = match value {
         Data::Empty => return Ok(String::new()),
         Data::String(text) => return Ok(text.replace(['\r', '\n'], " ").trim().to_owned()),
-        Data::Error(_) => return Err(ERROR_VALUE),
+        Data::Error(_) => return Err(FORMULA_ERROR),
         Data::Int(number) => number.to_string(),
-        Data::Float(number) if number.fract() == 0.0 && number.abs() < EXACT => format!("{number:.0}"),
-        _ => return Err(SHOWN_OTHERWISE),
+        Data::Float(number) if number.fract() == 0.0 && number.abs() < MAX_EXACT_NUMBER => {
+            format!("{number:.0}")
+        }
+        _ => return Err(FORMATTED_CELL_ERROR),
     };
     if format.eq_ignore_ascii_case("General") || ["@", "0"].contains(&format) {
         return Ok(number);
@@ -127,5 +129,9 @@ fn shown(value: &Data, format: &str) -> Cell {
     // Postcodes and employee numbers get their leading zeros from a format such as 00000.
     let is_padding =
         format.len() <= 20 && format.bytes().all(|byte| byte == b'0') && !number.starts_with('-');
-    if is_padding { Ok(format!("{number:0>width$}", width = format.len())) } else { Err(SHOWN_OTHERWISE) }
+    if is_padding {
+        Ok(format!("{number:0>width$}", width = format.len()))
+    } else {
+        Err(FORMATTED_CELL_ERROR)
+    }
 }

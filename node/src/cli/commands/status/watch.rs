@@ -4,8 +4,8 @@
 //! If the node does not answer, the view shows that and continues.
 
 use super::{fetch_notices, in_json, render, word};
-use crate::cli::client::Client;
-use crate::cli::commands::{Failure, answer};
+use crate::cli::client::LocalClient;
+use crate::cli::commands::{CliError, answer};
 use crate::server::supervise;
 use crate::telemetry::health::NodeStatus;
 use passquorum_domain::projections::findings::Severity;
@@ -13,12 +13,12 @@ use serde_json::json;
 use std::io::{IsTerminal as _, Write as _};
 use std::time::Duration;
 
-const PAUSE: Duration = Duration::from_secs(1);
+const REFRESH_INTERVAL: Duration = Duration::from_secs(1);
 
-pub(super) async fn run(client: &Client, as_json: bool) -> Result<(), Failure> {
+pub(super) async fn run(client: &LocalClient, as_json: bool) -> Result<(), CliError> {
     let stop = supervise::stop_signal()?;
     tokio::pin!(stop);
-    let screen = (!as_json && std::io::stdout().is_terminal()).then(Screen::enter).transpose()?;
+    let screen = (!as_json && std::io::stdout().is_terminal()).then(AlternateScreen::enter).transpose()?;
     // Once only, since they may cost requests to the directories.
     let notices = fetch_notices(client).await;
     loop {
@@ -36,17 +36,17 @@ pub(super) async fn run(client: &Client, as_json: bool) -> Result<(), Failure> {
         }
         tokio::select! {
             _ = &mut stop => return Ok(()),
-            () = tokio::time::sleep(PAUSE) => {}
+            () = tokio::time::sleep(REFRESH_INTERVAL) => {}
         }
     }
 }
 
 /// The terminal's alternate screen. When it closes, the earlier contents are back (xterm control sequences).
-struct Screen {
+struct AlternateScreen {
     colours: bool,
 }
 
-impl Screen {
+impl AlternateScreen {
     fn enter() -> std::io::Result<Self> {
         write_out("\x1b[?1049h\x1b[?25l")?;
         // See no-color.org.
@@ -66,7 +66,7 @@ impl Screen {
     }
 }
 
-impl Drop for Screen {
+impl Drop for AlternateScreen {
     fn drop(&mut self) {
         // The terminal is gone, so this cannot be reported.
         let _ = write_out("\x1b[?25h\x1b[?1049l");

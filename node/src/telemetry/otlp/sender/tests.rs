@@ -1,8 +1,8 @@
 //! What is sent, sent again and dropped, and that the two kinds of records do not wait for each other.
 
-use super::super::queue::{self, Outbox};
+use super::super::queue::{self, QueueSenders};
 use super::*;
-use crate::config::{OtlpSettings, Signals};
+use crate::config::{OtlpSettings, OtlpSignals};
 use http::StatusCode;
 use opentelemetry_proto::tonic::logs::v1::LogRecord;
 use opentelemetry_proto::tonic::trace::v1::Span;
@@ -10,22 +10,22 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpListener;
 
 /// One sender for each kind of record.
-fn senders(endpoint: &str) -> (Outbox, [Sender; 2]) {
+fn senders(endpoint: &str) -> (QueueSenders, [BatchSender; 2]) {
     let endpoint = endpoint.parse().unwrap();
-    let settings = OtlpSettings { endpoint, ca: None, headers: None, send: Signals::default() };
-    let counts = Arc::new(Counts::default());
+    let settings = OtlpSettings { endpoint, ca: None, headers: None, send: OtlpSignals::default() };
+    let counts = Arc::new(ExportCounters::default());
     let (outbox, inboxes) = queue::channel(Arc::clone(&counts));
-    let collector = Arc::new(Collector::new(&settings).ok().unwrap());
+    let collector = Arc::new(CollectorClient::new(&settings).ok().unwrap());
     let trouble = Arc::new(OutageLog::new(Arc::clone(&counts)));
     let sender = |signal, inbox| {
         let collector = Arc::clone(&collector);
         let counts = Arc::clone(&counts);
-        Sender::new(signal, inbox, collector, Resource::default(), counts, Arc::clone(&trouble))
+        BatchSender::new(signal, inbox, collector, Resource::default(), counts, Arc::clone(&trouble))
     };
-    (outbox, [sender(Signal::Logs, inboxes.logs), sender(Signal::Traces, inboxes.traces)])
+    (outbox, [sender(OtlpSignal::Logs, inboxes.logs), sender(OtlpSignal::Traces, inboxes.traces)])
 }
 
-fn sender() -> (Outbox, Sender) {
+fn sender() -> (QueueSenders, BatchSender) {
     let (outbox, [logs, _]) = senders("http://127.0.0.1:1");
     (outbox, logs)
 }
@@ -40,8 +40,8 @@ fn after(answer: Result<Option<i64>, PostError>) -> (u64, u64, usize) {
     sender.batch = vec![log(), log(), log()];
     let failed = answer.is_err();
     assert_eq!(sender.settle(answer).is_err(), failed);
-    let read = |count| sender.counts.read(Signal::Logs, count);
-    (read(Count::Sent), read(Count::Dropped), sender.batch.len())
+    let read = |count| sender.counts.read(OtlpSignal::Logs, count);
+    (read(ExportOutcome::Sent), read(ExportOutcome::Dropped), sender.batch.len())
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn each_record_is_sent_dropped_or_sent_again() {
     assert_eq!(after(Ok(Some(2))), (1, 2, 0), "the collector refused two");
     assert_eq!(after(Ok(Some(-1))), (3, 0, 0));
     assert_eq!(after(Ok(Some(i64::MAX))), (0, 3, 0));
-    assert_eq!(after(Err(PostError::Silent)), (0, 0, 3));
+    assert_eq!(after(Err(PostError::Timeout)), (0, 0, 3));
     assert_eq!(after(Err(PostError::Busy(StatusCode::SERVICE_UNAVAILABLE, None))), (0, 0, 3));
     assert_eq!(after(Err(PostError::Refused(StatusCode::FORBIDDEN))), (0, 3, 0));
 }
@@ -63,10 +63,10 @@ async fn a_batch_is_what_came_within_a_moment_and_never_too_much() {
     let began = Instant::now();
     assert!(sender.gather().await);
     assert_eq!(sender.batch.len(), 1, "of its own kind");
-    assert_eq!(began.elapsed().as_secs(), GATHERING.as_secs());
-    (0..2 * BATCH).for_each(|_| outbox.put(log()));
+    assert_eq!(began.elapsed().as_secs(), BATCH_DELAY.as_secs());
+    (0..2 * MAX_BATCH_SIZE).for_each(|_| outbox.put(log()));
     assert!(sender.gather().await);
-    assert_eq!(sender.batch.len(), BATCH);
+    assert_eq!(sender.batch.len(), MAX_BATCH_SIZE);
     drop(outbox);
     sender.batch.clear();
     assert!(sender.gather().await, "what was left");
@@ -106,14 +106,14 @@ async fn half_a_collector() -> String {
 async fn a_collector_that_does_not_take_the_log_gets_the_traces_all_the_same() {
     let (outbox, [logs, traces]) = senders(&half_a_collector().await);
     let counts = Arc::clone(&logs.counts);
-    (0..2 * BATCH).for_each(|_| outbox.put(log()));
+    (0..2 * MAX_BATCH_SIZE).for_each(|_| outbox.put(log()));
     (0..3).for_each(|_| outbox.put(OtlpRecord::Span(Span::default())));
     let (_go_on, stop_logs) = oneshot::channel();
     let (end, stop_traces) = oneshot::channel();
     tokio::spawn(logs.run(stop_logs, Duration::from_secs(1)));
     end.send(()).unwrap();
     traces.run(stop_traces, Duration::from_secs(30)).await;
-    assert_eq!(counts.read(Signal::Traces, Count::Sent), 3);
-    assert_eq!(Signal::ALL.map(|signal| counts.read(signal, Count::Dropped)), [0, 0]);
-    assert_eq!(counts.read(Signal::Logs, Count::Sent), 0);
+    assert_eq!(counts.read(OtlpSignal::Traces, ExportOutcome::Sent), 3);
+    assert_eq!(OtlpSignal::ALL.map(|signal| counts.read(signal, ExportOutcome::Dropped)), [0, 0]);
+    assert_eq!(counts.read(OtlpSignal::Logs, ExportOutcome::Sent), 0);
 }

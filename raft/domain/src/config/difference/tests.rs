@@ -144,5 +144,5 @@ fn a_long_summary_is_cut_and_says_so() {
     assert!(text.starts_with("connections[C00] (added), ") && text.ends_with(" and 5 more"), "{text}");
     let after = with((0..20).map(|n| connection(n, &format!("{n:02}{}", "é".repeat(98)))).collect());
     let text = summary(&differences(&RealmConfig::empty(), &after));
-    assert!(text.ends_with('…') && text.chars().count() == SUMMARY_LENGTH + 1, "{text}");
+    assert!(text.ends_with('…') && text.chars().count() == MAX_SUMMARY_LEN + 1, "{text}");
 }

@@ -1,12 +1,12 @@
 //! Checks the settings for factors, and that each factor which a policy names is set up.
 
-use super::{FactorFault, FactorSettings};
-use crate::config::fault::between;
-use crate::config::{Checker, Fault, Unit};
-use crate::policy::workflow::{Activity, Factor, Identifier, Registrable};
+use super::{FactorConfigError, FactorSettings};
+use crate::config::validation_error::between;
+use crate::config::{ConfigValidator, LimitUnit, ValidationError};
+use crate::policy::workflow::{Activity, Factor, Identifier, RegistrableMethod};
 use std::collections::BTreeSet;
 
-impl Checker {
+impl ConfigValidator {
     pub(in crate::config) fn factor_settings(&mut self, at: &str, settings: &FactorSettings) {
         self.few(format!("{at}.sites"), settings.sites.len(), 0);
         if let Some(domain) = &settings.passkey_domain {
@@ -29,7 +29,7 @@ impl Checker {
     /// Refuses a list with fewer than `least` entries, or too many.
     pub(super) fn few(&mut self, field: String, count: usize, least: usize) {
         if !(least..=FactorSettings::MAX_ENTRIES).contains(&count) {
-            self.add(field, between(least as u64, FactorSettings::MAX_ENTRIES as u64, Unit::Entries));
+            self.add(field, between(least as u64, FactorSettings::MAX_ENTRIES as u64, LimitUnit::Entries));
         }
     }
 
@@ -37,14 +37,14 @@ impl Checker {
         self.few(at.to_owned(), names.len(), 0);
         let mut seen = BTreeSet::new();
         for (index, _) in names.enumerate().filter(|(_, name)| !seen.insert(*name)) {
-            self.add(format!("{at}[{index}].name"), Fault::Factor(FactorFault::RepeatedName));
+            self.add(format!("{at}[{index}].name"), ValidationError::Factor(FactorConfigError::RepeatedName));
         }
     }
 
     /// Refuses a factor that is not set up.
     pub(in crate::config) fn factor(&mut self, field: &str, factor: &Factor) {
         if let Some(fault) = self.factors.lacks(factor) {
-            self.add(field.to_owned(), Fault::Factor(fault));
+            self.add(field.to_owned(), ValidationError::Factor(fault));
         }
     }
 
@@ -52,13 +52,13 @@ impl Checker {
     pub(in crate::config) fn factors_of(&mut self, at: &str, activity: &Activity) {
         activity.factors().for_each(|factor| self.factor(at, factor));
         let Activity::RegisterMethods(settings) = activity else { return };
-        if settings.offered.contains(&Registrable::Passkey) {
+        if settings.offered.contains(&RegistrableMethod::Passkey) {
             self.factor(at, &Factor::Passkey);
         }
-        if settings.offered.contains(&Registrable::Phone)
+        if settings.offered.contains(&RegistrableMethod::Phone)
             && self.factors.for_registered_numbers().count() == 0
         {
-            self.add(at.to_owned(), Fault::Factor(FactorFault::NoPhoneProvider));
+            self.add(at.to_owned(), ValidationError::Factor(FactorConfigError::NoPhoneProvider));
         }
     }
 
@@ -67,7 +67,10 @@ impl Checker {
         self.few(at.to_owned(), factors.len(), 0);
         for factor in factors {
             if factor.traits().needs_browser {
-                self.add(at.to_owned(), Fault::Factor(FactorFault::NotForCallers(factor.clone())));
+                self.add(
+                    at.to_owned(),
+                    ValidationError::Factor(FactorConfigError::NotForCallers(factor.clone())),
+                );
             } else {
                 self.factor(at, factor);
             }

@@ -1,7 +1,7 @@
 //! Identity providers that the realm reaches by OpenID Connect.
 
-use super::FactorFault;
-use crate::config::{Checker, Fault};
+use super::FactorConfigError;
+use crate::config::{ConfigValidator, ValidationError};
 use crate::directory::DistinguishedName;
 use crate::policy::workflow::Identifier;
 use crate::types::feature_level::FeatureLevel;
@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Issuer {
+pub struct OidcIssuer {
     /// The name after `identity:`.
     pub name: Identifier,
     /// What users call it.
@@ -20,7 +20,7 @@ pub struct Issuer {
     /// The issuer identifier, exactly as its tokens have it. Discovery starts there.
     pub url: WebhookUrl,
     pub client: String,
-    /// The client's secret, sealed with [`Issuer::context`]. A public client has none.
+    /// The client's secret, sealed with [`OidcIssuer::context`]. A public client has none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub secret: Option<Sealed>,
     /// Scopes besides `openid`.
@@ -91,7 +91,7 @@ pub struct ClaimedGroup {
     pub group: DistinguishedName,
 }
 
-impl Issuer {
+impl OidcIssuer {
     /// What the secret is bound to.
     #[must_use]
     pub fn context(&self) -> Vec<u8> {
@@ -113,11 +113,11 @@ impl Issuer {
     }
 }
 
-impl Checker {
-    pub(super) fn issuer(&mut self, at: &str, issuer: &Issuer) {
+impl ConfigValidator {
+    pub(super) fn issuer(&mut self, at: &str, issuer: &OidcIssuer) {
         self.text(&format!("{at}.label"), &issuer.label, 1..=100);
         if issuer.url.as_str().contains('?') {
-            self.add(format!("{at}.url"), Fault::Factor(FactorFault::IssuerAddress));
+            self.add(format!("{at}.url"), ValidationError::Factor(FactorConfigError::IssuerAddress));
         }
         self.text(&format!("{at}.client"), &issuer.client, 1..=255);
         self.at_most_100(&format!("{at}.scopes"), issuer.scopes.len());

@@ -6,9 +6,9 @@ mod templates;
 mod tests;
 mod validation;
 
-pub use parameter::{Parameter, Piece};
+pub use parameter::{ProviderParameter, TemplateSegment};
 pub use templates::ProviderTemplate;
-pub use validation::ProviderFault;
+pub use validation::ProviderConfigError;
 
 use crate::policy::workflow::{Identifier, UserAttribute};
 use crate::types::feature_level::FeatureLevel;
@@ -20,16 +20,16 @@ use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Provider {
+pub struct MessageProvider {
     /// The name after `provider:`.
     pub name: Identifier,
     /// What users call it.
     pub label: String,
-    pub channel: Channel,
+    pub channel: MessageChannel,
     /// The account at the provider: `%USER%`.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub user: String,
-    /// Its password or key, sealed with [`Provider::context`]: `%PASS%`.
+    /// Its password or key, sealed with [`MessageProvider::context`]: `%PASS%`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub password: Option<Sealed>,
     /// Send `user` and `password` by HTTP basic authentication.
@@ -84,7 +84,7 @@ pub struct Provider {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Channel {
+pub enum MessageChannel {
     Sms,
     Call,
     Push,
@@ -162,14 +162,14 @@ impl ProviderRequest {
     }
 
     #[must_use]
-    pub fn uses(&self, parameter: Parameter) -> bool {
+    pub fn uses(&self, parameter: ProviderParameter) -> bool {
         [&self.url, &self.body].into_iter().chain(&self.headers).any(|text| parameter.is_in(text))
     }
 }
 
-impl Provider {
+impl MessageProvider {
     /// The longest `timeout`. One form may wait for two requests, and a node answers within a minute.
-    pub const LONGEST: Span = Span::seconds(20);
+    pub const MAX_TIMEOUT: Span = Span::seconds(20);
 
     /// Whether the realm makes and checks the code.
     #[must_use]
@@ -185,9 +185,10 @@ impl Provider {
 
     /// Whether any request contains this parameter, also by way of the message.
     #[must_use]
-    pub fn uses(&self, parameter: Parameter) -> bool {
+    pub fn uses(&self, parameter: ProviderParameter) -> bool {
         self.requests().any(|request| {
-            request.uses(parameter) || (request.uses(Parameter::Message) && parameter.is_in(&self.message))
+            request.uses(parameter)
+                || (request.uses(ProviderParameter::Message) && parameter.is_in(&self.message))
         })
     }
 
@@ -197,12 +198,13 @@ impl Provider {
 
     #[must_use]
     pub fn takes_registered_numbers(&self) -> bool {
-        self.registered_numbers && self.channel != Channel::Push
+        self.registered_numbers && self.channel != MessageChannel::Push
     }
 
     pub(in crate::config) fn needs(&self) -> FeatureLevel {
-        let is_later =
-            self.token_url.is_some() || !self.token_scope.is_empty() || self.uses(Parameter::Language);
+        let is_later = self.token_url.is_some()
+            || !self.token_scope.is_empty()
+            || self.uses(ProviderParameter::Language);
         let mut attributes = self.phone_attributes.iter().chain([&self.user_attribute]);
         if is_later || attributes.any(|one| one.is_of_eighth_level()) {
             FeatureLevel::EIGHTH

@@ -1,6 +1,6 @@
 //! The realm's RADIUS servers.
 
-use crate::config::Checker;
+use crate::config::ConfigValidator;
 use crate::policy::workflow::UserAttribute;
 use crate::types::address::HostPort;
 use crate::types::feature_level::FeatureLevel;
@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Radius {
+pub struct RadiusSettings {
     /// What users call the method, such as the name of their token.
     pub label: String,
     /// The attribute whose value the servers get as `User-Name`.
@@ -39,7 +39,7 @@ pub struct RadiusServer {
     pub pushes: bool,
 }
 
-impl Radius {
+impl RadiusSettings {
     #[must_use]
     pub fn pushes(&self) -> bool {
         self.servers.iter().any(|server| server.pushes)
@@ -56,9 +56,9 @@ impl Radius {
 
 impl RadiusServer {
     /// The longest `timeout`. A node answers a request within a minute.
-    pub const LONGEST: Span = Span::seconds(45);
+    pub const MAX_TIMEOUT: Span = Span::seconds(45);
     /// The same for a server that pushes. The user waits for it over several requests.
-    const LONGEST_PUSH: Span = Span::seconds(120);
+    const MAX_PUSH_TIMEOUT: Span = Span::seconds(120);
 
     /// What the secret is bound to.
     #[must_use]
@@ -67,15 +67,16 @@ impl RadiusServer {
     }
 }
 
-impl Checker {
-    pub(super) fn radius(&mut self, at: &str, radius: &Radius) {
+impl ConfigValidator {
+    pub(super) fn radius(&mut self, at: &str, radius: &RadiusSettings) {
         self.text(&format!("{at}.label"), &radius.label, 1..=100);
         // An attribute holds 253 bytes, and a character takes up to four.
         self.text(&format!("{at}.nas_identifier"), &radius.nas_identifier, 1..=63);
         self.few(format!("{at}.servers"), radius.servers.len(), 1);
         for (index, server) in radius.servers.iter().enumerate() {
             let field = format!("{at}.servers[{index}].timeout");
-            let longest = if server.pushes { RadiusServer::LONGEST_PUSH } else { RadiusServer::LONGEST };
+            let longest =
+                if server.pushes { RadiusServer::MAX_PUSH_TIMEOUT } else { RadiusServer::MAX_TIMEOUT };
             self.span(&field, server.timeout, Span::seconds(1), longest);
         }
         if let Some(passcode) = &radius.fixed_passcode {

@@ -1,8 +1,8 @@
 //! How administrators and operators sign in to the Admin and Helpdesk sites.
 
-use super::FactorFault;
+use super::FactorConfigError;
 use crate::config::admin_role::AdminRole;
-use crate::config::{Checker, Fault};
+use crate::config::{ConfigValidator, ValidationError};
 use crate::policy::scope::RoleScope;
 use crate::policy::workflow::{Factor, Identifier};
 use crate::types::ids::ConnectionId;
@@ -84,7 +84,7 @@ impl From<&AdminRole> for StaffRole {
 /// Why staff could not sign in with these settings.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
-pub enum StaffFault {
+pub enum StaffConfigError {
     #[error("name at least one factor for the roles that need a second one")]
     NoSecondFactor,
     #[error("staff would have no way to sign in; name an issuer or a Kerberos domain, or allow passkeys")]
@@ -117,12 +117,12 @@ impl StaffSignIn {
     }
 }
 
-impl Checker {
+impl ConfigValidator {
     pub(super) fn staff_sign_in(&mut self, at: &str, staff: &StaffSignIn) {
         for name in &staff.issuers {
             let fault = self.factors.lacks(&Factor::Identity(name.clone()));
-            if let Some(fault) = fault.filter(|fault| !matches!(fault, FactorFault::SignInOnly(_))) {
-                self.add(format!("{at}.issuers"), Fault::Factor(fault));
+            if let Some(fault) = fault.filter(|fault| !matches!(fault, FactorConfigError::SignInOnly(_))) {
+                self.add(format!("{at}.issuers"), ValidationError::Factor(fault));
             }
         }
         self.few(format!("{at}.second_factors"), staff.second_factors.len(), 0);
@@ -138,20 +138,21 @@ impl Checker {
             self.connection_id(format!("{at}.emergency[{index}].connection"), group.connection);
         }
         self.span(&format!("{at}.fresh_for"), staff.fresh_for, Span::minutes(1), Span::hours(1));
-        let mut refuse =
-            |field, fault| self.add(format!("{at}.{field}"), Fault::Factor(FactorFault::Staff(fault)));
+        let mut refuse = |field, fault| {
+            self.add(format!("{at}.{field}"), ValidationError::Factor(FactorConfigError::Staff(fault)))
+        };
         if !staff.second_factor_roles.is_empty() && staff.second_factors.is_empty() {
-            refuse("second_factors", StaffFault::NoSecondFactor);
+            refuse("second_factors", StaffConfigError::NoSecondFactor);
         }
         if staff.single_sign_on_only
             && staff.issuers.is_empty()
             && staff.kerberos.is_empty()
             && !staff.passkeys
         {
-            refuse("single_sign_on_only", StaffFault::NoOtherWay);
+            refuse("single_sign_on_only", StaffConfigError::NoOtherWay);
         }
         if staff.single_sign_on_only && staff.emergency.is_empty() {
-            refuse("emergency", StaffFault::NoEmergencyGroup);
+            refuse("emergency", StaffConfigError::NoEmergencyGroup);
         }
     }
 }

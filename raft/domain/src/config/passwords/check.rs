@@ -2,23 +2,25 @@
 
 use super::{ControllerSettings, PasswordSettings};
 use crate::authentication::password_record::PasswordRecord;
-use crate::config::fault::between;
-use crate::config::{Checker, DirectoryEndpoint, Fault, Named, RealmConfig, Unit};
+use crate::config::validation_error::between;
+use crate::config::{
+    ConfigObjectKind, ConfigValidator, DirectoryEndpoint, LimitUnit, RealmConfig, ValidationError,
+};
 use crate::policy::password_policy::{PasswordPolicy, PolicyRule};
-use crate::policy::password_rules::DictionaryRule;
+use crate::policy::password_rules::LegacyDictionaryRule;
 use crate::types::translations::Translations;
-use passquorum_rules::rule::{AgeRule, LONGEST, RequiredRule, Rule};
-use passquorum_rules::words::{WordLists, Words};
+use passquorum_rules::rule::{AgeRule, MAX_PASSWORD_LEN, RequiredRule, Rule};
+use passquorum_rules::words::{WordList, WordLists};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 /// The longest age: ten years.
-const MOST_DAYS: u32 = 3650;
+const MAX_AGE_DAYS: u32 = 3650;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 #[serde(rename_all = "kebab-case")]
-pub enum PasswordFault {
+pub enum PasswordConfigError {
     #[error("use {least} to {most}")]
     Number { least: u32, most: u32 },
     #[error("there is no word list {0}; add it first")]
@@ -29,7 +31,7 @@ pub enum PasswordFault {
     Word(String),
     #[error(
         "all word lists together may have {most} bytes, about 50,000 words, and these have {0}; put whole passwords into the \
-         list of breached passwords instead", most = PasswordSettings::MOST_LIST_BYTES
+         list of breached passwords instead", most = PasswordSettings::MAX_LIST_BYTES
     )]
     ListsTooLarge(usize),
     #[error("give words or name a word list")]
@@ -41,7 +43,8 @@ pub enum PasswordFault {
     #[error("a policy has one rule on age; put both together")]
     RepeatedAge,
     #[error("use fewer days than the greatest age")]
-    LeastAge,
+    #[serde(rename = "least-age")]
+    MinAge,
     #[error("set the greatest age first, and give longer passwords more days than that")]
     LongerAge,
     #[error("the embedded directory has no domain controllers")]
@@ -52,7 +55,7 @@ pub enum PasswordFault {
     OnlyTranslations,
 }
 
-impl Checker {
+impl ConfigValidator {
     pub(in crate::config) fn passwords(&mut self, at: &str, config: &RealmConfig) {
         let PasswordSettings { controllers, policies, word_lists, .. } = &*config.general.passwords;
         self.at_most_100(&format!("{at}.policies"), policies.len());
@@ -62,10 +65,10 @@ impl Checker {
             let at = format!("{at}.policies[{index}]");
             self.password_policy(&at, policy, word_lists);
             if !names.insert(policy.name.to_lowercase()) {
-                self.add(format!("{at}.name"), Fault::RepeatedName(Named::Policy));
+                self.add(format!("{at}.name"), ValidationError::RepeatedName(ConfigObjectKind::Policy));
             }
             if !ids.insert(policy.id) {
-                self.add(format!("{at}.id"), Fault::RepeatedId(Named::Policy));
+                self.add(format!("{at}.id"), ValidationError::RepeatedId(ConfigObjectKind::Policy));
             }
         }
         self.word_lists(&format!("{at}.word_lists"), word_lists);
@@ -74,51 +77,51 @@ impl Checker {
             self.controllers(&at, domain, config);
             let mut before = controllers.iter().take(index);
             if before.any(|other| config.is_one_domain(other.connection, domain.connection)) {
-                self.add(format!("{at}.connection"), Fault::RepeatedDomain);
+                self.add(format!("{at}.connection"), ValidationError::RepeatedDomain);
             }
         }
     }
 
-    fn refuse(&mut self, field: impl Into<String>, fault: PasswordFault) {
-        self.add(field.into(), Fault::Password(fault));
+    fn refuse(&mut self, field: impl Into<String>, fault: PasswordConfigError) {
+        self.add(field.into(), ValidationError::Password(fault));
     }
 
     fn controllers(&mut self, at: &str, domain: &ControllerSettings, config: &RealmConfig) {
         self.connection_id(format!("{at}.connection"), domain.connection);
         if config.connection(domain.connection).is_some_and(|one| one.endpoint == DirectoryEndpoint::Embedded)
         {
-            self.refuse(format!("{at}.connection"), PasswordFault::NoControllers);
+            self.refuse(format!("{at}.connection"), PasswordConfigError::NoControllers);
         }
         if !domain.container.as_str().to_lowercase().starts_with("cn=") {
-            self.add(format!("{at}.container"), Fault::ContainerName);
+            self.add(format!("{at}.container"), ValidationError::ContainerName);
         }
         if config.general.mirror.as_ref().is_some_and(|mirror| mirror.container.is_same(&domain.container)) {
-            self.refuse(format!("{at}.container"), PasswordFault::MirrorContainer);
+            self.refuse(format!("{at}.container"), PasswordConfigError::MirrorContainer);
         }
     }
 
     fn word_lists(&mut self, at: &str, lists: &WordLists) {
         self.at_most_100(at, lists.len());
         let bytes = lists.values().map(|words| words.as_lines().len()).sum();
-        if bytes > PasswordSettings::MOST_LIST_BYTES {
-            self.refuse(at, PasswordFault::ListsTooLarge(bytes));
+        if bytes > PasswordSettings::MAX_LIST_BYTES {
+            self.refuse(at, PasswordConfigError::ListsTooLarge(bytes));
         }
         for (name, words) in lists {
             let is_plain = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
             if !(1..=50).contains(&name.len()) || !name.bytes().all(is_plain) {
-                self.refuse(format!("{at}.{name}"), PasswordFault::ListName);
+                self.refuse(format!("{at}.{name}"), PasswordConfigError::ListName);
             }
             self.words(&format!("{at}.{name}"), words);
         }
     }
 
-    fn words(&mut self, at: &str, words: &Words) {
+    fn words(&mut self, at: &str, words: &WordList) {
         let is_word =
             |word: &&str| (3..=50).contains(&word.chars().count()) && !word.contains(char::is_control);
         if let Some(word) = words.iter().find(|word| !is_word(word)) {
             self.refuse(
                 at,
-                PasswordFault::Word(word.chars().take(60).flat_map(char::escape_debug).collect()),
+                PasswordConfigError::Word(word.chars().take(60).flat_map(char::escape_debug).collect()),
             );
         }
     }
@@ -130,7 +133,7 @@ impl Checker {
             let at = format!("{at}.scope[{index}]");
             self.connection_id(format!("{at}.connection"), scope.connection);
             if !connections.insert(scope.connection) {
-                self.add(format!("{at}.connection"), Fault::RepeatedDomain);
+                self.add(format!("{at}.connection"), ValidationError::RepeatedDomain);
             }
             self.at_most_100(&format!("{at}.ous"), scope.ous.len());
             self.at_most_100(&format!("{at}.groups"), scope.groups.len());
@@ -141,7 +144,7 @@ impl Checker {
             let at = format!("{at}.rules[{index}]");
             self.password_rule(&format!("{at}.rule"), rule, lists);
             if matches!(rule, Rule::Age(_)) && std::mem::replace(&mut has_age, true) {
-                self.refuse(format!("{at}.rule"), PasswordFault::RepeatedAge);
+                self.refuse(format!("{at}.rule"), PasswordConfigError::RepeatedAge);
             }
             if !text.is_empty() || !texts.is_empty() {
                 self.own_text(&at, text, texts);
@@ -154,7 +157,7 @@ impl Checker {
 
     fn own_text(&mut self, at: &str, text: &str, texts: &Translations) {
         if text.is_empty() && !texts.is_empty() {
-            self.refuse(format!("{at}.text"), PasswordFault::OnlyTranslations);
+            self.refuse(format!("{at}.text"), PasswordConfigError::OnlyTranslations);
         } else {
             self.text(&format!("{at}.text"), text, 1..=500);
         }
@@ -164,7 +167,7 @@ impl Checker {
     fn number(&mut self, at: &str, field: &str, number: Option<u32>, range: RangeInclusive<u32>) {
         if number.is_some_and(|number| !range.contains(&number)) {
             let (least, most) = range.into_inner();
-            self.refuse(format!("{at}.{field}"), PasswordFault::Number { least, most });
+            self.refuse(format!("{at}.{field}"), PasswordConfigError::Number { least, most });
         }
     }
 
@@ -172,19 +175,19 @@ impl Checker {
     pub(in crate::config) fn password_rule(&mut self, at: &str, rule: &Rule, lists: &WordLists) {
         match rule {
             Rule::Length(rule) => {
-                if rule.min < 1 || rule.max > LONGEST || rule.min > rule.max {
-                    self.add(at.to_owned(), Fault::PasswordLength);
+                if rule.min < 1 || rule.max > MAX_PASSWORD_LEN || rule.min > rule.max {
+                    self.add(at.to_owned(), ValidationError::PasswordLength);
                 }
             }
             Rule::Complexity(rule) => {
                 if !(1..=4).contains(&rule.min_kinds) {
-                    self.add(format!("{at}.min_kinds"), between(1, 4, Unit::Kinds));
+                    self.add(format!("{at}.min_kinds"), between(1, 4, LimitUnit::Kinds));
                 }
             }
             Rule::Required(required) => self.required(at, required),
             Rule::Disallowed(disallowed) => {
                 self.characters(at, &disallowed.characters);
-                self.number(at, "tolerated", Some(disallowed.tolerated), 0..=LONGEST);
+                self.number(at, "tolerated", Some(disallowed.tolerated), 0..=MAX_PASSWORD_LEN);
             }
             Rule::Repetition(rule) => {
                 self.bounds(at, [("in_a_row", rule.in_a_row), ("anywhere", rule.anywhere)])
@@ -193,7 +196,7 @@ impl Checker {
             Rule::Keyboard(rule) => {
                 self.longest(at, rule.longest);
                 if rule.layouts.is_empty() {
-                    self.refuse(format!("{at}.layouts"), PasswordFault::NoLayout);
+                    self.refuse(format!("{at}.layouts"), PasswordConfigError::NoLayout);
                 }
             }
             Rule::Symmetry(rule) => {
@@ -203,19 +206,19 @@ impl Checker {
             }
             Rule::Dictionary(rule) => {
                 if rule.words.is_empty() && rule.lists.is_empty() {
-                    self.refuse(format!("{at}.words"), PasswordFault::NoWords);
-                } else if rule.words.iter().nth(DictionaryRule::MAX_WORDS).is_some() {
-                    self.refuse(format!("{at}.words"), PasswordFault::TooManyWords);
+                    self.refuse(format!("{at}.words"), PasswordConfigError::NoWords);
+                } else if rule.words.iter().nth(LegacyDictionaryRule::MAX_WORDS).is_some() {
+                    self.refuse(format!("{at}.words"), PasswordConfigError::TooManyWords);
                 }
                 self.words(&format!("{at}.words"), &rule.words);
                 for name in rule.lists.iter().filter(|name| !lists.contains_key(*name)) {
-                    self.refuse(format!("{at}.lists"), PasswordFault::UnknownList(name.clone()));
+                    self.refuse(format!("{at}.lists"), PasswordConfigError::UnknownList(name.clone()));
                 }
                 self.number(at, "beginning", rule.beginning, 2..=50);
             }
             Rule::Properties(rule) => {
                 if rule.attributes.is_empty() {
-                    self.add(format!("{at}.attributes"), Fault::NoProperty);
+                    self.add(format!("{at}.attributes"), ValidationError::NoProperty);
                 }
                 self.at_most_100(&format!("{at}.attributes"), rule.attributes.len());
                 self.number(at, "shortest", Some(rule.shortest), 1..=50);
@@ -230,31 +233,31 @@ impl Checker {
         let refuses_nothing =
             matches!(rule, Rule::Required(_) | Rule::Disallowed(_)) && rule.requirements().is_empty();
         if refuses_nothing {
-            self.add(at.to_owned(), Fault::NoBound);
+            self.add(at.to_owned(), ValidationError::NoBound);
         }
     }
 
     fn longest(&mut self, at: &str, longest: u32) {
-        if !(2..=LONGEST).contains(&longest) {
-            self.add(format!("{at}.longest"), between(2, 256, Unit::Characters));
+        if !(2..=MAX_PASSWORD_LEN).contains(&longest) {
+            self.add(format!("{at}.longest"), between(2, 256, LimitUnit::Characters));
         }
     }
 
     /// Requires at least one bound, each from 1 to 256.
     fn bounds(&mut self, at: &str, bounds: [(&str, Option<u32>); 2]) {
         if bounds.iter().all(|(_, bound)| bound.is_none()) {
-            self.add(at.to_owned(), Fault::NoBound);
+            self.add(at.to_owned(), ValidationError::NoBound);
         }
         for (name, bound) in bounds {
-            if bound.is_some_and(|bound| !(1..=LONGEST).contains(&bound)) {
-                self.add(format!("{at}.{name}"), between(1, 256, Unit::Characters));
+            if bound.is_some_and(|bound| !(1..=MAX_PASSWORD_LEN).contains(&bound)) {
+                self.add(format!("{at}.{name}"), between(1, 256, LimitUnit::Characters));
             }
         }
     }
 
     fn characters(&mut self, at: &str, characters: &str) {
         if characters.chars().count() > 100 || characters.contains(char::is_control) {
-            self.add(format!("{at}.characters"), Fault::OptionalLine { most: 100 });
+            self.add(format!("{at}.characters"), ValidationError::OptionalLine { most: 100 });
         }
     }
 
@@ -271,26 +274,26 @@ impl Checker {
             ("different", different),
             ("of_characters", of_characters),
         ] {
-            self.number(at, field, *count, 1..=LONGEST);
+            self.number(at, field, *count, 1..=MAX_PASSWORD_LEN);
         }
     }
 
     fn age(&mut self, at: &str, AgeRule { least_days, most_days, by_length }: &AgeRule) {
         if least_days.or(*most_days).is_none() {
-            self.add(at.to_owned(), Fault::NoBound);
+            self.add(at.to_owned(), ValidationError::NoBound);
         }
-        self.number(at, "least_days", *least_days, 1..=MOST_DAYS);
-        self.number(at, "most_days", *most_days, 1..=MOST_DAYS);
+        self.number(at, "least_days", *least_days, 1..=MAX_AGE_DAYS);
+        self.number(at, "most_days", *most_days, 1..=MAX_AGE_DAYS);
         if least_days.zip(*most_days).is_some_and(|(least, most)| least >= most) {
-            self.refuse(format!("{at}.least_days"), PasswordFault::LeastAge);
+            self.refuse(format!("{at}.least_days"), PasswordConfigError::MinAge);
         }
         self.at_most_100(&format!("{at}.by_length"), by_length.len());
         for (index, step) in by_length.iter().enumerate() {
             let at = format!("{at}.by_length[{index}]");
-            self.number(&at, "length", Some(step.length), 1..=LONGEST);
-            self.number(&at, "days", Some(step.days), 1..=MOST_DAYS);
+            self.number(&at, "length", Some(step.length), 1..=MAX_PASSWORD_LEN);
+            self.number(&at, "days", Some(step.days), 1..=MAX_AGE_DAYS);
             if most_days.is_none_or(|most| step.days <= most) {
-                self.refuse(at, PasswordFault::LongerAge);
+                self.refuse(at, PasswordConfigError::LongerAge);
             }
         }
     }

@@ -57,7 +57,7 @@ fn a_user_gets_the_first_policy_that_is_on_through_any_connection_to_the_domain(
     assert_eq!((config.problems(), config.needs()), (Vec::new(), FeatureLevel::SEVENTH));
     let chosen = |connection, names: &[&str]| {
         let names: Vec<_> = names.iter().map(|name| dn(name)).collect();
-        let Choice { enforced, shadow } = config.password_policies_of(id(connection), &names);
+        let SelectedPolicies { enforced, shadow } = config.password_policies_of(id(connection), &names);
         [enforced, shadow].map(|policy| policy.map_or("", |policy| &policy.name))
     };
     assert_eq!(chosen(1, &["OU=A,DC=x", "CN=Admins,DC=x", "CN=Pilots,DC=x"]), ["P13", "P12"]);
@@ -81,13 +81,14 @@ fn controllers_get_the_rules_that_hold_everywhere_with_their_lists_and_then_thos
     carrying.scope = vec![UserScope { allowed_ous: vec![dn("OU=A,DC=x")], ..UserScope::of(id(1)) }];
     config.policies.push(carrying.clone());
     let set = config.rule_set(RealmId(Uuid::nil()), &config.general.passwords.controllers[0]);
-    let names =
-        |policy: &published::Policy| (policy.name.clone(), policy.rules.iter().map(Rule::name).collect());
+    let names = |policy: &published::PublishedPolicy| {
+        (policy.name.clone(), policy.rules.iter().map(Rule::name).collect())
+    };
     let seen: Vec<(String, Vec<&str>)> = set.policies.iter().map(names).collect();
     assert_eq!(seen, [("P11".to_owned(), vec!["dictionary"]), (carrying.name, vec!["length"])]);
     assert_eq!(
         (set.lists.keys().collect::<Vec<_>>(), set.on_failure),
-        (vec![&"used".to_owned()], OnFailure::Closed)
+        (vec![&"used".to_owned()], FailureMode::Closed)
     );
     assert!(
         set.policies[1].scope.includes(|name| name == "OU=A,DC=x")

@@ -51,12 +51,12 @@ pub struct TaskOrder(Vec<HelpdeskTask>);
 
 /// Why a list of tasks is not a valid [`TaskOrder`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum OrderProblem {
+pub enum TaskOrderError {
     /// No task.
     #[error("name at least one task")]
     Empty,
     #[error("{0} stands there twice")]
-    Twice(HelpdeskTask),
+    Duplicate(HelpdeskTask),
     /// A task before another one that has to come first.
     #[error("put {later} after {first}: {why}")]
     TooEarly {
@@ -67,11 +67,11 @@ pub enum OrderProblem {
         why: &'static str,
     },
     #[error("{0} cannot be part of a workflow; allow it as a single task")]
-    OnlyAlone(HelpdeskTask),
+    StandaloneOnly(HelpdeskTask),
 }
 
 /// Ordering constraints: the earlier task, the later task, and the reason.
-const RULES: [(HelpdeskTask, HelpdeskTask, &str); 3] = [
+const ORDER_CONSTRAINTS: [(HelpdeskTask, HelpdeskTask, &str); 3] = [
     (HelpdeskTask::ResetPassword, HelpdeskTask::ForceChange, "a new password takes the mark off again"),
     (
         HelpdeskTask::ResetPassword,
@@ -97,24 +97,24 @@ impl TaskOrder {
 }
 
 impl TryFrom<Vec<HelpdeskTask>> for TaskOrder {
-    type Error = OrderProblem;
+    type Error = TaskOrderError;
 
-    fn try_from(tasks: Vec<HelpdeskTask>) -> Result<Self, OrderProblem> {
+    fn try_from(tasks: Vec<HelpdeskTask>) -> Result<Self, TaskOrderError> {
         if tasks.is_empty() {
-            return Err(OrderProblem::Empty);
+            return Err(TaskOrderError::Empty);
         }
         if let Some(task) = tasks.iter().find(|task| HelpdeskTask::in_workflows().all(|one| one != **task)) {
-            return Err(OrderProblem::OnlyAlone(*task));
+            return Err(TaskOrderError::StandaloneOnly(*task));
         }
         let place = |task: HelpdeskTask| tasks.iter().position(|one| *one == task);
         if let Some((_, task)) = tasks.iter().enumerate().find(|(at, task)| place(**task) != Some(*at)) {
-            return Err(OrderProblem::Twice(*task));
+            return Err(TaskOrderError::Duplicate(*task));
         }
-        for (first, later, why) in RULES {
+        for (first, later, why) in ORDER_CONSTRAINTS {
             if let (Some(first_at), Some(later_at)) = (place(first), place(later))
                 && later_at < first_at
             {
-                return Err(OrderProblem::TooEarly { later, first, why });
+                return Err(TaskOrderError::TooEarly { later, first, why });
             }
         }
         Ok(Self(tasks))

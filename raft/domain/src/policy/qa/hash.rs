@@ -1,6 +1,6 @@
 //! Hashes the answers in a profile, and verifies typed answers.
 
-use crate::authentication::secret::Answer;
+use crate::authentication::secret::SecurityAnswer;
 use crate::types::feature_level::FeatureLevel;
 use argon2::{Algorithm, Argon2, Params, Version};
 use serde::{Deserialize, Serialize};
@@ -23,7 +23,7 @@ impl HashCost {
     /// second line of defence, and a node must be able to check many answers at once.
     pub const STANDARD: Self = Self { memory_kib: 8 * 1024, passes: 2 };
     /// The least that Argon2 allows: for a simulation, whose profiles protect nothing.
-    pub const LEAST: Self = Self { memory_kib: 8, passes: 1 };
+    pub const MIN: Self = Self { memory_kib: 8, passes: 1 };
 }
 
 /// Argon2id hash of a normalised answer.
@@ -43,7 +43,7 @@ impl AnswerHash {
     /// Hashes an answer. It uses the normalisation of the feature level, since nodes of the previous release must
     /// be able to verify it.
     pub fn new(
-        answer: &Answer,
+        answer: &SecurityAnswer,
         level: FeatureLevel,
         cost: HashCost,
         salt: [u8; 16],
@@ -60,7 +60,7 @@ impl AnswerHash {
     }
 
     /// Compares in constant time. The time does not reveal which normalisation matched either.
-    pub fn verify(&self, answer: &Answer) -> Result<bool, HashError> {
+    pub fn verify(&self, answer: &SecurityAnswer) -> Result<bool, HashError> {
         let mut is_right = subtle::Choice::from(0);
         for compared in ways_to_compare(answer) {
             let derived = derive(&compared, &self.salt, self.memory_kib, self.passes)?;
@@ -70,7 +70,7 @@ impl AnswerHash {
     }
 
     /// Spends the time of one check, for a user who does not exist or has no profile.
-    pub fn spend(answer: &Answer, cost: HashCost) -> Result<(), HashError> {
+    pub fn spend(answer: &SecurityAnswer, cost: HashCost) -> Result<(), HashError> {
         ways_to_compare(answer)
             .iter()
             .try_for_each(|compared| derive(compared, &[0; 16], cost.memory_kib, cost.passes).map(drop))
@@ -78,7 +78,7 @@ impl AnswerHash {
 }
 
 /// The texts to hash for a typed answer: one for each normalisation that gives another result.
-fn ways_to_compare(answer: &Answer) -> Vec<Zeroizing<String>> {
+fn ways_to_compare(answer: &SecurityAnswer) -> Vec<Zeroizing<String>> {
     let mut ways = vec![answer.normalized(), answer.lowercased(), answer.formerly_normalized()];
     ways.dedup();
     ways
@@ -97,12 +97,12 @@ fn derive(compared: &str, salt: &[u8; 16], memory_kib: u32, passes: u32) -> Resu
 mod tests {
     use super::*;
 
-    fn answer(text: &str) -> Answer {
-        Answer::parse(text.to_owned()).unwrap()
+    fn answer(text: &str) -> SecurityAnswer {
+        SecurityAnswer::parse(text.to_owned()).unwrap()
     }
 
     fn opens(level: FeatureLevel, kept: &str, typed: &str) -> bool {
-        let hash = AnswerHash::new(&answer(kept), level, HashCost::LEAST, [7; 16]).unwrap();
+        let hash = AnswerHash::new(&answer(kept), level, HashCost::MIN, [7; 16]).unwrap();
         hash.verify(&answer(typed)).unwrap()
     }
 

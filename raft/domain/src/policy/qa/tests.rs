@@ -9,7 +9,7 @@ fn id(n: u128) -> QuestionId {
 }
 
 fn policy() -> QaPolicy {
-    let question = |n, kind, text: &str| Question::new(id(n), kind, text);
+    let question = |n, kind, text: &str| SecurityQuestion::new(id(n), kind, text);
     QaPolicy {
         questions: vec![
             question(1, QuestionKind::Mandatory, "First school?"),
@@ -28,8 +28,8 @@ fn policy() -> QaPolicy {
 
 fn given(n: u128, text: &str, answer: &str) -> NewAnswer {
     NewAnswer {
-        question: AskedQuestion { origin: QuestionOrigin::Listed(id(n)), text: text.to_owned() },
-        answer: Answer::parse(answer.to_owned()).unwrap(),
+        question: ProfileQuestion { origin: QuestionOrigin::Listed(id(n)), text: text.to_owned() },
+        answer: SecurityAnswer::parse(answer.to_owned()).unwrap(),
     }
 }
 
@@ -39,7 +39,7 @@ fn a_complete_registration_verifies_and_a_wrong_answer_does_not() {
     assert_eq!(policy().problems(&answers), Vec::new());
     let profile =
         QaProfile::register(answers, FeatureLevel::CURRENT, HashCost::STANDARD, || [7; 16]).unwrap();
-    let answer = |text: &str| Answer::parse(text.to_owned()).unwrap();
+    let answer = |text: &str| SecurityAnswer::parse(text.to_owned()).unwrap();
     let verify = |asked: &[usize], answers: &[&str]| {
         profile.verify(asked, &answers.iter().map(|text| answer(text)).collect::<Vec<_>>()).unwrap()
     };
@@ -58,27 +58,27 @@ fn every_problem_is_named_at_once() {
     let answers =
         vec![given(2, "First pet?", "pet"), given(3, "Favourite film?", "PET"), given(9, "Gone?", "ab")];
     let problems = policy().problems(&answers);
-    assert!(problems.contains(&ProfileProblem::MissingMandatory { text: "First school?".into() }));
-    assert!(problems.contains(&ProfileProblem::OptionalCount { wanted: 1 }));
-    assert!(problems.contains(&ProfileProblem::AnswerInQuestion { index: 0 }));
-    assert!(problems.contains(&ProfileProblem::SameAnswer { index: 1 }));
-    assert!(problems.contains(&ProfileProblem::UnknownQuestion { index: 2 }));
-    assert!(problems.contains(&ProfileProblem::AnswerTooShort { index: 2, min: 3 }));
+    assert!(problems.contains(&QaProfileError::MissingMandatory { text: "First school?".into() }));
+    assert!(problems.contains(&QaProfileError::OptionalCount { wanted: 1 }));
+    assert!(problems.contains(&QaProfileError::AnswerInQuestion { index: 0 }));
+    assert!(problems.contains(&QaProfileError::SameAnswer { index: 1 }));
+    assert!(problems.contains(&QaProfileError::UnknownQuestion { index: 2 }));
+    assert!(problems.contains(&QaProfileError::AnswerTooShort { index: 2, min: 3 }));
 }
 
 #[test]
 fn what_operators_may_see_proves_nothing_to_the_sites_unless_the_policy_says_so() {
     let mut policy = policy();
-    policy.questions.push(Question::new(id(4), QuestionKind::Helpdesk, "Staff id?"));
+    policy.questions.push(SecurityQuestion::new(id(4), QuestionKind::Helpdesk, "Staff id?"));
     assert_eq!(policy.answers_to_register(), 3);
     let answers =
         [given(1, "First school?", "Northside"), given(2, "First pet?", "Rex"), given(4, "Id?", "Q77")];
     assert_eq!(
         policy.problems(&answers[..2]),
-        [ProfileProblem::MissingMandatory { text: "Staff id?".into() }]
+        [QaProfileError::MissingMandatory { text: "Staff id?".into() }]
     );
     let mut profile =
-        QaProfile::register(answers.to_vec(), FeatureLevel::CURRENT, HashCost::LEAST, || [7; 16]).unwrap();
+        QaProfile::register(answers.to_vec(), FeatureLevel::CURRENT, HashCost::MIN, || [7; 16]).unwrap();
     assert!(!policy.is_met_by(&profile), "the helpdesk's answer is not kept");
     let kept = || Some(Sealed(crate::types::blob::Blob::from(&b"sealed"[..])));
     profile.entries[2].kept = kept();
@@ -129,7 +129,7 @@ fn a_question_is_the_same_however_it_is_written_and_each_is_answered_once() {
     assert!(!policy.questions[0].is_called("First school"));
     policy.user_defined_to_register = 2;
     let own =
-        |text: &str, answer: &str| NewAnswer { question: AskedQuestion::own(text), ..given(1, "", answer) };
+        |text: &str, answer: &str| NewAnswer { question: ProfileQuestion::own(text), ..given(1, "", answer) };
     let answers = [own("Who is Sam\u{2019}s aunt?", "Northside"), own("Who is  sam's aunt?", "Southside")];
-    assert!(policy.problems(&answers).contains(&ProfileProblem::RepeatedQuestion { index: 1 }));
+    assert!(policy.problems(&answers).contains(&QaProfileError::RepeatedQuestion { index: 1 }));
 }

@@ -4,18 +4,18 @@
 use super::UserAttribute;
 use super::agreement::AcceptAgreement;
 use super::authentication::{
-    AuthenticationMethod, AuthenticationMethods, MailCodeAuthentication, PasscodeAuthentication,
+    AuthenticationMethod, AuthenticationMethods, EmailCodeAuthentication, PasscodeAuthentication,
     PasswordAuthentication, QuestionAuthentication,
 };
 use super::captcha::Captcha;
 use super::custom::CustomActivity;
 use super::factor::{
     Factor, FactorAuthentication, PolicyMethodsAuthentication, RegisterMethods, RegisterPolicyMethods,
-    Registrable,
+    RegistrableMethod,
 };
-use super::hooks::Hooks;
+use super::hooks::ActivityHooks;
 use super::notification::SubscribeToNotifications;
-use super::{Identifier, WorkflowProblem};
+use super::{Identifier, WorkflowConfigError};
 use crate::types::document;
 use serde::{Deserialize, Serialize};
 
@@ -47,7 +47,7 @@ pub enum Activity {
     /// Prove the user's identity in one of several ways, which the user chooses.
     AuthenticationMethods(AuthenticationMethods),
     /// Prove the user's identity with a code that is sent by mail.
-    AuthenticateWithMailCode(MailCodeAuthentication),
+    AuthenticateWithMailCode(EmailCodeAuthentication),
     /// Choose notifications by mail.
     SubscribeToNotifications(SubscribeToNotifications),
     /// A step that an administrator made.
@@ -73,7 +73,7 @@ pub struct EditProfile {
     pub only_when_out_of_date: bool,
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Hooks>>,
+    pub around: Option<Box<ActivityHooks>>,
 }
 
 /// Settings of *Register private mail address*. The address is kept in the Q&A profile, and codes can go
@@ -86,7 +86,7 @@ pub struct RegisterPrivateAddress {
     pub required: bool,
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Hooks>>,
+    pub around: Option<Box<ActivityHooks>>,
 }
 
 /// Settings of *Reset password*.
@@ -102,7 +102,7 @@ pub struct ResetPassword {
     pub offline: bool,
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Hooks>>,
+    pub around: Option<Box<ActivityHooks>>,
 }
 
 /// Settings of *Change password*.
@@ -111,7 +111,7 @@ pub struct ResetPassword {
 pub struct ChangePassword {
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Hooks>>,
+    pub around: Option<Box<ActivityHooks>>,
 }
 
 /// Settings of *Unlock account*.
@@ -120,7 +120,7 @@ pub struct ChangePassword {
 pub struct UnlockAccount {
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Hooks>>,
+    pub around: Option<Box<ActivityHooks>>,
 }
 
 /// Settings of *Enable account*.
@@ -129,7 +129,7 @@ pub struct UnlockAccount {
 pub struct EnableAccount {
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Hooks>>,
+    pub around: Option<Box<ActivityHooks>>,
 }
 
 /// Settings of *Restart workflow if error occurs*.
@@ -206,7 +206,7 @@ impl Activity {
             Self::ChangePassword(_) => of(Change, Short),
             Self::EditProfile(_) => with_answers(Change, Long),
             Self::RegisterMethods(settings) => ActivityTraits {
-                needs_mail: settings.offered.contains(&Registrable::PrivateAddress),
+                needs_mail: settings.offered.contains(&RegistrableMethod::PrivateAddress),
                 follows_new_questions: settings.goal.is_for_everybody(),
                 ..of(Change, Long)
             },
@@ -280,39 +280,39 @@ impl Activity {
     }
 
     /// What is wrong with its own settings.
-    pub(super) fn problem(&self, position: usize) -> Option<WorkflowProblem> {
+    pub(super) fn problem(&self, position: usize) -> Option<WorkflowConfigError> {
         if self.around().is_some_and(|around| !around.is_valid()) {
-            return Some(WorkflowProblem::Around(position));
+            return Some(WorkflowConfigError::InvalidHooks(position));
         }
         let (right, problem) = match self {
             Self::AuthenticateWithQuestions(settings) => {
-                (!settings.asks_nothing(), WorkflowProblem::AsksNothing(position))
+                (!settings.asks_nothing(), WorkflowConfigError::AsksNothing(position))
             }
             Self::AcceptAgreement(AcceptAgreement { text, texts }) => {
                 let fits = |text: &String| {
                     !text.trim().is_empty() && text.chars().count() <= AcceptAgreement::MAX_LENGTH
                 };
-                (fits(text) && texts.0.values().all(fits), WorkflowProblem::AgreementLength(position))
+                (fits(text) && texts.0.values().all(fits), WorkflowConfigError::AgreementLength(position))
             }
-            Self::Captcha(settings) => (settings.is_valid(), WorkflowProblem::CaptchaBounds(position)),
+            Self::Captcha(settings) => (settings.is_valid(), WorkflowConfigError::CaptchaBounds(position)),
             Self::AuthenticateWithMailCode(settings) => {
-                (settings.is_valid(), WorkflowProblem::MailCodeBounds(position))
+                (settings.is_valid(), WorkflowConfigError::MailCodeBounds(position))
             }
             Self::AuthenticationMethods(methods) if methods.is_valid() && !methods.is_attainable() => {
-                (false, WorkflowProblem::Unattainable(position))
+                (false, WorkflowConfigError::Unattainable(position))
             }
             Self::AuthenticationMethods(methods) if methods.is_valid() => {
                 return methods.offered.iter().find_map(|method| method.activity().problem(position));
             }
-            Self::AuthenticationMethods(_) => (false, WorkflowProblem::NoChoice(position)),
+            Self::AuthenticationMethods(_) => (false, WorkflowConfigError::NoChoice(position)),
             Self::SubscribeToNotifications(settings) => {
-                (!settings.offered.is_empty(), WorkflowProblem::NothingToTurnOff(position))
+                (!settings.offered.is_empty(), WorkflowConfigError::NothingToTurnOff(position))
             }
             Self::RegisterMethods(settings) => {
-                (settings.is_valid(), WorkflowProblem::NothingToRegister(position))
+                (settings.is_valid(), WorkflowConfigError::NothingToRegister(position))
             }
             Self::Custom(settings) => {
-                return settings.problem().map(|problem| WorkflowProblem::Custom(position, problem));
+                return settings.problem().map(|problem| WorkflowConfigError::Custom(position, problem));
             }
             Self::AuthenticateWithPassword(_)
             | Self::AuthenticateWithPasscode(_)
@@ -332,7 +332,7 @@ impl Activity {
 
     /// The script and command around it.
     #[must_use]
-    pub fn around(&self) -> Option<&Hooks> {
+    pub fn around(&self) -> Option<&ActivityHooks> {
         match self {
             Self::EditProfile(EditProfile { around, .. })
             | Self::ResetPassword(ResetPassword { around, .. })
@@ -352,7 +352,7 @@ impl Activity {
     }
 
     /// The `around` field; `None` if this kind of activity has none.
-    pub fn place_around(&mut self) -> Option<&mut Option<Box<Hooks>>> {
+    pub fn place_around(&mut self) -> Option<&mut Option<Box<ActivityHooks>>> {
         match self {
             Self::EditProfile(EditProfile { around, .. })
             | Self::ResetPassword(ResetPassword { around, .. })

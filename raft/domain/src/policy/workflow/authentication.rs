@@ -1,6 +1,6 @@
 //! The settings of activities in which users prove their identity, or that they are human.
 
-use super::{Factor, Privileged, Requirement, Strength};
+use super::{Factor, MethodStrength, PrivilegedRequirement, ProofRequirement};
 use crate::types::document;
 use crate::types::ids::QuestionId;
 use crate::types::time::Span;
@@ -17,13 +17,13 @@ pub struct PasswordAuthentication {}
 #[serde(deny_unknown_fields)]
 pub struct QuestionAuthentication {
     /// Which of the profile's questions are asked.
-    pub ask: AskedQuestions,
+    pub ask: QuestionSelection,
     /// The kinds of question that it may ask; empty for any.
     #[serde(default, with = "document::only", skip_serializing_if = "BTreeSet::is_empty")]
-    pub from: BTreeSet<QuestionSort>,
+    pub from: BTreeSet<QuestionCategory>,
     /// What happens when the profile has too few questions for the draw.
-    #[serde(default, with = "document::only", skip_serializing_if = "TooFew::is_default")]
-    pub too_few: TooFew,
+    #[serde(default, with = "document::only", skip_serializing_if = "TooFewQuestions::is_default")]
+    pub too_few: TooFewQuestions,
     /// Say which answers were wrong. An attacker can then guess them one by one.
     #[serde(default, with = "document::only", skip_serializing_if = "std::ops::Not::not")]
     pub name_wrong: bool,
@@ -31,7 +31,7 @@ pub struct QuestionAuthentication {
 
 /// Which of the profile's questions are asked.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum AskedQuestions {
+pub enum QuestionSelection {
     All,
     /// This many, drawn for each session.
     Random(u32),
@@ -42,7 +42,7 @@ pub enum AskedQuestions {
 /// A kind of question that a profile may have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum QuestionSort {
+pub enum QuestionCategory {
     /// Everyone answers it.
     Mandatory,
     /// Picked from the list.
@@ -54,7 +54,7 @@ pub enum QuestionSort {
 /// What happens when a profile has fewer questions than are to be drawn.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum TooFew {
+pub enum TooFewQuestions {
     /// All of them are asked.
     #[default]
     AskAll,
@@ -62,7 +62,7 @@ pub enum TooFew {
     Refuse,
 }
 
-impl TooFew {
+impl TooFewQuestions {
     fn is_default(&self) -> bool {
         *self == Self::default()
     }
@@ -71,16 +71,16 @@ impl TooFew {
 impl QuestionAuthentication {
     /// Asks these of the profile's questions, of any kind.
     #[must_use]
-    pub fn asking(ask: AskedQuestions) -> Self {
-        Self { ask, from: BTreeSet::new(), too_few: TooFew::AskAll, name_wrong: false }
+    pub fn asking(ask: QuestionSelection) -> Self {
+        Self { ask, from: BTreeSet::new(), too_few: TooFewQuestions::AskAll, name_wrong: false }
     }
 
     /// Whether it never asks anything.
     pub(super) fn asks_nothing(&self) -> bool {
         match &self.ask {
-            AskedQuestions::Random(count) => *count == 0,
-            AskedQuestions::These(list) => list.is_empty(),
-            AskedQuestions::All => false,
+            QuestionSelection::Random(count) => *count == 0,
+            QuestionSelection::These(list) => list.is_empty(),
+            QuestionSelection::All => false,
         }
     }
 }
@@ -112,31 +112,32 @@ impl CodeAddress {
 /// Settings of *Authenticate with a code by mail*.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct MailCodeAuthentication {
-    /// How many digits a code has; [`MailCodeAuthentication::DIGITS`].
+pub struct EmailCodeAuthentication {
+    /// How many digits a code has; [`EmailCodeAuthentication::DIGITS_RANGE`].
     pub digits: u8,
-    /// How long it is valid; from [`MailCodeAuthentication::SHORTEST`] to
-    /// [`MailCodeAuthentication::LONGEST`].
+    /// How long it is valid; from [`EmailCodeAuthentication::MIN_LIFETIME`] to
+    /// [`EmailCodeAuthentication::MAX_LIFETIME`].
     pub life: Span,
     /// The address that it is sent to.
     #[serde(default, with = "document::only", skip_serializing_if = "CodeAddress::is_default")]
     pub to: CodeAddress,
 }
 
-impl MailCodeAuthentication {
+impl EmailCodeAuthentication {
     /// How many digits a code may have.
-    pub const DIGITS: std::ops::RangeInclusive<u8> = 6..=10;
+    pub const DIGITS_RANGE: std::ops::RangeInclusive<u8> = 6..=10;
     /// The minimum lifetime of a code.
-    pub const SHORTEST: Span = Span::minutes(1);
+    pub const MIN_LIFETIME: Span = Span::minutes(1);
     /// The maximum lifetime of a code.
-    pub const LONGEST: Span = Span::minutes(30);
+    pub const MAX_LIFETIME: Span = Span::minutes(30);
 
     pub(super) fn is_valid(self) -> bool {
-        Self::DIGITS.contains(&self.digits) && (Self::SHORTEST..=Self::LONGEST).contains(&self.life)
+        Self::DIGITS_RANGE.contains(&self.digits)
+            && (Self::MIN_LIFETIME..=Self::MAX_LIFETIME).contains(&self.life)
     }
 }
 
-impl Default for MailCodeAuthentication {
+impl Default for EmailCodeAuthentication {
     fn default() -> Self {
         Self { digits: 6, life: Span::minutes(10), to: CodeAddress::Directory }
     }
@@ -149,11 +150,11 @@ pub struct AuthenticationMethods {
     /// The methods in display order; the first is preselected. At least two, without duplicates.
     pub offered: Vec<AuthenticationMethod>,
     /// How many of them a user has to pass.
-    #[serde(default, with = "document::only", skip_serializing_if = "Requirement::is_usual")]
-    pub needs: Requirement,
+    #[serde(default, with = "document::only", skip_serializing_if = "ProofRequirement::is_usual")]
+    pub needs: ProofRequirement,
     /// What privileged users have to pass in addition.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub privileged: Option<Privileged>,
+    pub privileged: Option<PrivilegedRequirement>,
     /// Questions count only for users who have registered none of the offered factors.
     #[serde(default, with = "document::only", skip_serializing_if = "std::ops::Not::not")]
     pub questions_fade: bool,
@@ -171,7 +172,7 @@ pub enum AuthenticationMethod {
     /// With the current directory password.
     Password(PasswordAuthentication),
     /// With a code that is sent by mail.
-    MailCode(MailCodeAuthentication),
+    MailCode(EmailCodeAuthentication),
     /// With something that the user has.
     Factor(Factor),
 }
@@ -183,8 +184,8 @@ impl AuthenticationMethod {
     }
 
     #[must_use]
-    pub fn strength(&self) -> Strength {
-        self.factor().map_or(Strength::Basic, Strength::of)
+    pub fn strength(&self) -> MethodStrength {
+        self.factor().map_or(MethodStrength::Basic, MethodStrength::of)
     }
 }
 
@@ -197,7 +198,7 @@ impl AuthenticationMethods {
     pub fn any_of(offered: Vec<AuthenticationMethod>) -> Self {
         Self {
             offered,
-            needs: Requirement::default(),
+            needs: ProofRequirement::default(),
             privileged: None,
             questions_fade: false,
             questions_suffice: false,

@@ -9,17 +9,17 @@ use sha2::{Digest as _, Sha256};
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Captcha {
-    /// How many leading zero bits the browser has to find; [`Captcha::DIFFICULTY`]. Each extra bit doubles the work.
+    /// How many leading zero bits the browser has to find; [`Captcha::DIFFICULTY_RANGE`]. Each extra bit doubles the work.
     pub difficulty: u8,
-    /// The shortest wait for users who answer the question instead; at most [`Captcha::LONGEST`].
+    /// The shortest wait for users who answer the question instead; at most [`Captcha::MAX_PAUSE`].
     pub pause: Span,
 }
 
 impl Captcha {
     /// The possible numbers of bits: 2^8 tries take no time, 2^22 half a minute on a slow phone.
-    pub const DIFFICULTY: std::ops::RangeInclusive<u8> = 8..=22;
+    pub const DIFFICULTY_RANGE: std::ops::RangeInclusive<u8> = 8..=22;
     /// The longest pause.
-    pub const LONGEST: Span = Span::minutes(1);
+    pub const MAX_PAUSE: Span = Span::minutes(1);
 
     /// Whether a number solves a challenge: the SHA-256 of both, with a colon between, starts with this many
     /// zero bits.
@@ -33,7 +33,7 @@ impl Captcha {
     }
 
     pub(super) fn is_valid(self) -> bool {
-        Self::DIFFICULTY.contains(&self.difficulty) && self.pause <= Self::LONGEST
+        Self::DIFFICULTY_RANGE.contains(&self.difficulty) && self.pause <= Self::MAX_PAUSE
     }
 }
 

@@ -24,7 +24,7 @@ pub struct Identifier(String);
 /// The text is not a valid [`Identifier`].
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use a small letter, then up to 31 small letters, digits and underscores")]
-pub struct NoIdentifier;
+pub struct ParseIdentifierError;
 
 impl Identifier {
     #[must_use]
@@ -34,18 +34,18 @@ impl Identifier {
 }
 
 impl std::str::FromStr for Identifier {
-    type Err = NoIdentifier;
-    fn from_str(text: &str) -> Result<Self, NoIdentifier> {
+    type Err = ParseIdentifierError;
+    fn from_str(text: &str) -> Result<Self, ParseIdentifierError> {
         let fits = text.len() <= 32
             && text.starts_with(|first: char| first.is_ascii_lowercase())
             && text.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_');
-        if fits { Ok(Self(text.to_owned())) } else { Err(NoIdentifier) }
+        if fits { Ok(Self(text.to_owned())) } else { Err(ParseIdentifierError) }
     }
 }
 
 impl TryFrom<String> for Identifier {
-    type Error = NoIdentifier;
-    fn try_from(text: String) -> Result<Self, NoIdentifier> {
+    type Error = ParseIdentifierError;
+    fn try_from(text: String) -> Result<Self, ParseIdentifierError> {
         text.parse()
     }
 }
@@ -70,12 +70,12 @@ pub struct UserAttribute(&'static str);
 
 /// An attribute that custom activities never receive.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("{0} is not one of the attributes that may be read: {all}", all = UserAttribute::NAMES.join(", "))]
-pub struct NotReadable(String);
+#[error("{0} is not one of the attributes that may be read: {all}", all = UserAttribute::LDAP_NAMES.join(", "))]
+pub struct UnreadableAttributeError(String);
 
 impl UserAttribute {
     /// Their names in the directory.
-    pub const NAMES: [&'static str; 34] = [
+    pub const LDAP_NAMES: [&'static str; 34] = [
         "sAMAccountName",
         "userPrincipalName",
         "displayName",
@@ -124,10 +124,10 @@ impl UserAttribute {
 }
 
 impl std::str::FromStr for UserAttribute {
-    type Err = NotReadable;
-    fn from_str(text: &str) -> Result<Self, NotReadable> {
-        let known = Self::NAMES.into_iter().find(|name| name.eq_ignore_ascii_case(text));
-        known.map(Self).ok_or_else(|| NotReadable(text.to_owned()))
+    type Err = UnreadableAttributeError;
+    fn from_str(text: &str) -> Result<Self, UnreadableAttributeError> {
+        let known = Self::LDAP_NAMES.into_iter().find(|name| name.eq_ignore_ascii_case(text));
+        known.map(Self).ok_or_else(|| UnreadableAttributeError(text.to_owned()))
     }
 }
 
@@ -153,18 +153,18 @@ pub struct CustomActivity {
     #[serde(default, with = "document::only", skip_serializing_if = "Translations::is_empty")]
     pub names: Translations,
     /// Instructions for users: paragraphs, with an empty line between them; at most
-    /// [`CustomActivity::LONGEST_TEXT`] characters.
+    /// [`CustomActivity::MAX_INSTRUCTION_LEN`] characters.
     pub instruction: String,
     /// Translations of `instruction`.
     #[serde(default, with = "document::only", skip_serializing_if = "Translations::is_empty")]
     pub instructions: Translations,
-    /// Its form; at most [`CustomActivity::MOST_CONTROLS`].
+    /// Its form; at most [`CustomActivity::MAX_CONTROLS`].
     #[serde(default)]
     pub controls: Vec<FormControl>,
     /// The user's attributes that the script and the command receive.
     #[serde(default)]
     pub reads: BTreeSet<UserAttribute>,
-    /// Functions by phase, in Rhai; at most [`CustomActivity::LONGEST_SCRIPT`] characters. Empty for none.
+    /// Functions by phase, in Rhai; at most [`CustomActivity::MAX_SCRIPT_LEN`] characters. Empty for none.
     #[serde(default)]
     pub script: String,
     /// The name of a command that the node's settings allow.
@@ -174,15 +174,15 @@ pub struct CustomActivity {
 
 /// What is wrong with a custom activity. Fields are counted from 1.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum CustomProblem {
+pub enum CustomActivityError {
     /// The name is empty, too long, or has a control character.
     #[error("it needs a name of 1 to 100 characters, none of them control characters")]
     Name,
-    #[error("its instruction has at most {} characters", CustomActivity::LONGEST_TEXT)]
+    #[error("its instruction has at most {} characters", CustomActivity::MAX_INSTRUCTION_LEN)]
     Instruction,
-    #[error("its script has at most {} characters", CustomActivity::LONGEST_SCRIPT)]
+    #[error("its script has at most {} characters", CustomActivity::MAX_SCRIPT_LEN)]
     Script,
-    #[error("its form has at most {} fields", CustomActivity::MOST_CONTROLS)]
+    #[error("its form has at most {} fields", CustomActivity::MAX_CONTROLS)]
     Controls,
     /// Two fields of one name.
     #[error("field {0} has the name of an earlier one")]
@@ -192,13 +192,14 @@ pub enum CustomProblem {
     Label(usize),
     /// A field's length bounds or options are invalid.
     #[error("field {0} {1}")]
-    Bounds(usize, ControlProblem),
+    Bounds(usize, ControlConfigError),
     /// A secret that no command would receive.
     #[error("field {0} takes a secret, which goes to a command alone; name one")]
-    SecretForNobody(usize),
+    #[serde(rename = "SecretForNobody")]
+    SecretWithoutCommand(usize),
 }
 
-impl CustomProblem {
+impl CustomActivityError {
     /// The field of the activity that the problem is about; empty if it is about the whole form.
     #[must_use]
     pub fn field(self) -> String {
@@ -209,7 +210,7 @@ impl CustomProblem {
             Self::Controls => return String::new(),
             Self::Repeated(number) => (number, "id"),
             Self::Label(number) => (number, "label"),
-            Self::Bounds(number, _) | Self::SecretForNobody(number) => (number, "kind"),
+            Self::Bounds(number, _) | Self::SecretWithoutCommand(number) => (number, "kind"),
         };
         format!(".controls[{}].{field}", number.saturating_sub(1))
     }
@@ -217,11 +218,11 @@ impl CustomProblem {
 
 impl CustomActivity {
     /// The longest instruction, in characters.
-    pub const LONGEST_TEXT: usize = 5_000;
+    pub const MAX_INSTRUCTION_LEN: usize = 5_000;
     /// The longest script, in characters.
-    pub const LONGEST_SCRIPT: usize = 20_000;
+    pub const MAX_SCRIPT_LEN: usize = 20_000;
     /// The most fields of a form.
-    pub const MOST_CONTROLS: usize = 12;
+    pub const MAX_CONTROLS: usize = 12;
 
     /// A digest of the whole activity: another activity has the same one only if it is equal.
     #[must_use]
@@ -235,33 +236,33 @@ impl CustomActivity {
 
     /// The first problem, except in translations: the configuration's check names each of those with its
     /// place.
-    pub(crate) fn problem(&self) -> Option<CustomProblem> {
+    pub(crate) fn problem(&self) -> Option<CustomActivityError> {
         let is_line = |text: &str, most| {
             (1..=most).contains(&text.trim().chars().count()) && !text.chars().any(char::is_control)
         };
         let fits = |text: &str, most| text.chars().nth(most).is_none();
         if !is_line(&self.name, 100) {
-            return Some(CustomProblem::Name);
+            return Some(CustomActivityError::Name);
         }
-        if !fits(&self.instruction, Self::LONGEST_TEXT) {
-            return Some(CustomProblem::Instruction);
+        if !fits(&self.instruction, Self::MAX_INSTRUCTION_LEN) {
+            return Some(CustomActivityError::Instruction);
         }
-        if !fits(&self.script, Self::LONGEST_SCRIPT) {
-            return Some(CustomProblem::Script);
+        if !fits(&self.script, Self::MAX_SCRIPT_LEN) {
+            return Some(CustomActivityError::Script);
         }
-        if self.controls.len() > Self::MOST_CONTROLS {
-            return Some(CustomProblem::Controls);
+        if self.controls.len() > Self::MAX_CONTROLS {
+            return Some(CustomActivityError::Controls);
         }
         let mut ids = BTreeSet::new();
         (1..).zip(&self.controls).find_map(|(number, control)| {
             if !ids.insert(&control.id) {
-                Some(CustomProblem::Repeated(number))
+                Some(CustomActivityError::Repeated(number))
             } else if !is_line(&control.label, 300) {
-                Some(CustomProblem::Label(number))
+                Some(CustomActivityError::Label(number))
             } else if control.is_secret() && self.command.is_none() {
-                Some(CustomProblem::SecretForNobody(number))
+                Some(CustomActivityError::SecretWithoutCommand(number))
             } else {
-                control.kind.problem().map(|problem| CustomProblem::Bounds(number, problem))
+                control.kind.problem().map(|problem| CustomActivityError::Bounds(number, problem))
             }
         })
     }
@@ -324,15 +325,18 @@ mod tests {
         let secret = || text("pin", ControlKind::Secret(TextBounds::default()));
         assert_eq!(
             with(vec![text("a", usual.clone()), text("a", usual.clone())]),
-            Some(CustomProblem::Repeated(2))
+            Some(CustomActivityError::Repeated(2))
         );
-        assert_eq!(with(vec![secret()]), Some(CustomProblem::SecretForNobody(1)));
-        assert_eq!(with(vec![text("a", usual); 13]), Some(CustomProblem::Controls));
+        assert_eq!(with(vec![secret()]), Some(CustomActivityError::SecretWithoutCommand(1)));
+        assert_eq!(with(vec![text("a", usual); 13]), Some(CustomActivityError::Controls));
         let command = Some("check_pin".parse().unwrap());
         let sent = CustomActivity { controls: vec![secret()], command, ..right.clone() };
         assert_eq!(sent.problem(), None);
-        let long = "x".repeat(CustomActivity::LONGEST_SCRIPT + 1);
-        assert_eq!(CustomActivity { script: long, ..right.clone() }.problem(), Some(CustomProblem::Script));
-        assert_eq!(CustomActivity { name: " ".into(), ..right }.problem(), Some(CustomProblem::Name));
+        let long = "x".repeat(CustomActivity::MAX_SCRIPT_LEN + 1);
+        assert_eq!(
+            CustomActivity { script: long, ..right.clone() }.problem(),
+            Some(CustomActivityError::Script)
+        );
+        assert_eq!(CustomActivity { name: " ".into(), ..right }.problem(), Some(CustomActivityError::Name));
     }
 }

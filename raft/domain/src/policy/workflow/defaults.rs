@@ -7,7 +7,7 @@ impl Workflow {
     pub fn defaults(mut fresh: impl FnMut() -> WorkflowId) -> Vec<Self> {
         let password = || Activity::AuthenticateWithPassword(PasswordAuthentication {});
         let questions =
-            || Activity::AuthenticateWithQuestions(QuestionAuthentication::asking(AskedQuestions::All));
+            || Activity::AuthenticateWithQuestions(QuestionAuthentication::asking(QuestionSelection::All));
         let edit = || Activity::EditProfile(EditProfile::default());
         let mut workflow = |kind, name: &str, description: &str, activities| Self {
             id: fresh(),

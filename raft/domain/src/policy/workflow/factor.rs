@@ -28,7 +28,7 @@ pub enum Factor {
 /// What checks and forms need to know about a factor.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FactorTraits {
-    pub strength: Strength,
+    pub strength: MethodStrength,
     /// Whether it works only in the user's own browser, at a known address of the sites. It then cannot verify a caller.
     pub needs_browser: bool,
     /// Whether a service outside the realm takes part.
@@ -41,11 +41,11 @@ impl Factor {
 
     #[must_use]
     pub fn traits(&self) -> FactorTraits {
-        let code = FactorTraits { strength: Strength::Strong, needs_browser: false, is_outside: false };
+        let code = FactorTraits { strength: MethodStrength::Strong, needs_browser: false, is_outside: false };
         match self {
             Self::App | Self::RecoveryCode => code,
             Self::Passkey => {
-                FactorTraits { strength: Strength::PhishingResistant, needs_browser: true, ..code }
+                FactorTraits { strength: MethodStrength::PhishingResistant, needs_browser: true, ..code }
             }
             Self::Radius | Self::Provider(_) => FactorTraits { is_outside: true, ..code },
             Self::Identity(_) => FactorTraits { needs_browser: true, is_outside: true, ..code },
@@ -55,18 +55,18 @@ impl Factor {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
 #[error("use app, passkey, recovery-code, radius, provider:NAME or identity:NAME")]
-pub struct NotAFactor;
+pub struct ParseFactorError;
 
 impl FromStr for Factor {
-    type Err = NotAFactor;
+    type Err = ParseFactorError;
 
-    fn from_str(text: &str) -> Result<Self, NotAFactor> {
+    fn from_str(text: &str) -> Result<Self, ParseFactorError> {
         let text = text.trim().to_lowercase();
-        let name = |name: &str| name.trim().parse().map_err(|_| NotAFactor);
+        let name = |name: &str| name.trim().parse().map_err(|_| ParseFactorError);
         match text.split_once(':') {
             Some(("provider", rest)) => name(rest).map(Self::Provider),
             Some(("identity", rest)) => name(rest).map(Self::Identity),
-            _ => Self::UNNAMED.into_iter().find(|factor| factor.to_string() == text).ok_or(NotAFactor),
+            _ => Self::UNNAMED.into_iter().find(|factor| factor.to_string() == text).ok_or(ParseFactorError),
         }
     }
 }
@@ -85,9 +85,9 @@ impl fmt::Display for Factor {
 }
 
 impl TryFrom<String> for Factor {
-    type Error = NotAFactor;
+    type Error = ParseFactorError;
 
-    fn try_from(text: String) -> Result<Self, NotAFactor> {
+    fn try_from(text: String) -> Result<Self, ParseFactorError> {
         text.parse()
     }
 }
@@ -107,7 +107,7 @@ pub struct FactorAuthentication {
 
 /// How well a method resists an attacker.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Strength {
+pub enum MethodStrength {
     /// Questions, the password and a code by mail.
     Basic,
     /// A factor.
@@ -116,7 +116,7 @@ pub enum Strength {
     PhishingResistant,
 }
 
-impl Strength {
+impl MethodStrength {
     #[must_use]
     pub fn of(factor: &Factor) -> Self {
         factor.traits().strength
@@ -131,7 +131,7 @@ impl Strength {
 /// How many different methods a user has to pass. A passkey counts as strong too.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-pub struct Requirement {
+pub struct ProofRequirement {
     /// In all; at least 1.
     pub methods: u8,
     /// How many of them are factors.
@@ -143,13 +143,13 @@ pub struct Requirement {
     pub passkey_suffices: bool,
 }
 
-impl Default for Requirement {
+impl Default for ProofRequirement {
     fn default() -> Self {
         Self::any(1)
     }
 }
 
-impl Requirement {
+impl ProofRequirement {
     pub const PASSKEY_OR_TWO: Self = Self { passkey_suffices: true, ..Self::any(2) };
 
     /// This many methods of any strength.
@@ -165,16 +165,16 @@ impl Requirement {
 
     /// How many more methods a user needs at least, after passing methods of these strengths.
     #[must_use]
-    pub fn missing(self, passed: &[Strength]) -> usize {
-        if self.passkey_suffices && passed.contains(&Strength::PhishingResistant) {
+    pub fn missing(self, passed: &[MethodStrength]) -> usize {
+        if self.passkey_suffices && passed.contains(&MethodStrength::PhishingResistant) {
             return 0;
         }
         let lack = |least: u8, strength| {
             usize::from(least).saturating_sub(passed.iter().filter(|one| **one >= strength).count())
         };
-        lack(self.methods.max(1), Strength::Basic)
-            .max(lack(self.strong, Strength::Strong))
-            .max(lack(self.phishing_resistant.into(), Strength::PhishingResistant))
+        lack(self.methods.max(1), MethodStrength::Basic)
+            .max(lack(self.strong, MethodStrength::Strong))
+            .max(lack(self.phishing_resistant.into(), MethodStrength::PhishingResistant))
     }
 
     /// The requirement that asks for everything that either of the two asks for.
@@ -186,7 +186,7 @@ impl Requirement {
             phishing_resistant: self.phishing_resistant || other.phishing_resistant,
             passkey_suffices: [self, other]
                 .iter()
-                .all(|one| one.missing(&[Strength::PhishingResistant]) == 0),
+                .all(|one| one.missing(&[MethodStrength::PhishingResistant]) == 0),
         }
     }
 }
@@ -194,10 +194,10 @@ impl Requirement {
 /// A stricter requirement for members of staff and of these groups.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Privileged {
+pub struct PrivilegedRequirement {
     #[serde(default)]
     pub groups: Vec<RoleScope>,
-    pub needs: Requirement,
+    pub needs: ProofRequirement,
 }
 
 /// Settings of *Register methods*.
@@ -205,7 +205,7 @@ pub struct Privileged {
 #[serde(deny_unknown_fields)]
 pub struct RegisterMethods {
     /// What users can register; at least one.
-    pub offered: BTreeSet<Registrable>,
+    pub offered: BTreeSet<RegistrableMethod>,
     /// How many of these a user needs before they can continue.
     #[serde(default)]
     pub least: u8,
@@ -248,7 +248,7 @@ pub struct RegisterPolicyMethods {}
 /// Something that a user can register.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Registrable {
+pub enum RegistrableMethod {
     Passkey,
     App,
     Phone,
@@ -257,7 +257,7 @@ pub enum Registrable {
     Questions,
 }
 
-impl Registrable {
+impl RegistrableMethod {
     /// Its kind of credential. `None` if it is kept in the profile.
     #[must_use]
     pub fn credential(self) -> Option<CredentialKind> {
@@ -276,7 +276,8 @@ impl RegisterMethods {
     #[must_use]
     pub fn usual() -> Self {
         Self {
-            offered: [Registrable::App, Registrable::RecoveryCodes, Registrable::Questions].into(),
+            offered: [RegistrableMethod::App, RegistrableMethod::RecoveryCodes, RegistrableMethod::Questions]
+                .into(),
             least: 1,
             goal: RegistrationGoal::Count,
         }
@@ -289,7 +290,7 @@ impl RegisterMethods {
 
 #[cfg(test)]
 mod tests {
-    use super::Strength::{Basic, PhishingResistant, Strong};
+    use super::MethodStrength::{Basic, PhishingResistant, Strong};
     use super::*;
 
     #[test]
@@ -299,25 +300,25 @@ mod tests {
         }
         assert_eq!(" Provider: SMS ".parse::<Factor>().unwrap().to_string(), "provider:sms");
         for text in ["", "sms", "provider:", "provider:a b", "app:one"] {
-            assert_eq!(text.parse::<Factor>(), Err(NotAFactor), "{text}");
+            assert_eq!(text.parse::<Factor>(), Err(ParseFactorError), "{text}");
         }
     }
 
     #[test]
     fn a_passkey_suffices_only_where_both_requirements_take_it_alone() {
-        let needs = Requirement::default().and(Requirement::PASSKEY_OR_TWO);
+        let needs = ProofRequirement::default().and(ProofRequirement::PASSKEY_OR_TWO);
         assert_eq!([[PhishingResistant], [Strong]].map(|passed| needs.missing(&passed)), [0, 1]);
-        assert_eq!(needs.and(Requirement::any(2)).missing(&[PhishingResistant]), 1);
+        assert_eq!(needs.and(ProofRequirement::any(2)).missing(&[PhishingResistant]), 1);
     }
 
     #[test]
     fn a_stronger_method_counts_for_the_weaker_demands_but_only_once() {
-        let needs = Requirement { strong: 1, ..Requirement::any(2) };
+        let needs = ProofRequirement { strong: 1, ..ProofRequirement::any(2) };
         assert_eq!(needs.missing(&[]), 2);
         assert_eq!(needs.missing(&[PhishingResistant]), 1);
         assert_eq!(needs.missing(&[Basic, Basic]), 1);
         assert_eq!(needs.missing(&[Basic, PhishingResistant]), 0);
-        assert_eq!(Requirement { phishing_resistant: true, ..needs }.missing(&[Strong, Strong]), 1);
-        assert_eq!(Requirement { methods: 0, ..Requirement::default() }.missing(&[]), 1);
+        assert_eq!(ProofRequirement { phishing_resistant: true, ..needs }.missing(&[Strong, Strong]), 1);
+        assert_eq!(ProofRequirement { methods: 0, ..ProofRequirement::default() }.missing(&[]), 1);
     }
 }

@@ -11,8 +11,8 @@ use std::collections::BTreeSet;
 /// A script and a command around a built-in activity; at least one of them.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Hooks {
-    /// Functions by phase, in Rhai; at most [`CustomActivity::LONGEST_SCRIPT`] characters. Empty for none.
+pub struct ActivityHooks {
+    /// Functions by phase, in Rhai; at most [`CustomActivity::MAX_SCRIPT_LEN`] characters. Empty for none.
     #[serde(default)]
     pub script: String,
     /// The user's attributes that the script and the command receive.
@@ -23,9 +23,9 @@ pub struct Hooks {
     pub command: Option<Identifier>,
 }
 
-impl Hooks {
+impl ActivityHooks {
     pub(super) fn is_valid(&self) -> bool {
         let has_something = self.command.is_some() || !self.script.trim().is_empty();
-        has_something && self.script.chars().nth(CustomActivity::LONGEST_SCRIPT).is_none()
+        has_something && self.script.chars().nth(CustomActivity::MAX_SCRIPT_LEN).is_none()
     }
 }

@@ -1,6 +1,6 @@
 //! The events of which users can choose to be notified by mail.
 
-use super::hooks::Hooks;
+use super::hooks::ActivityHooks;
 use crate::types::document;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -61,7 +61,7 @@ pub struct SubscribeToNotifications {
     pub offered: BTreeSet<NotificationEvent>,
     /// The script and command around it.
     #[serde(default, with = "document::only", skip_serializing_if = "Option::is_none")]
-    pub around: Option<Box<Hooks>>,
+    pub around: Option<Box<ActivityHooks>>,
 }
 
 impl SubscribeToNotifications {

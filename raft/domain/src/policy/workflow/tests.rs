@@ -9,11 +9,11 @@ fn defaults() -> Vec<Workflow> {
     Workflow::defaults(|| WorkflowId(Uuid::nil()))
 }
 
-fn problems(activities: Vec<Activity>) -> Vec<WorkflowProblem> {
+fn problems(activities: Vec<Activity>) -> Vec<WorkflowConfigError> {
     Workflow { activities, ..defaults().remove(0) }.problems()
 }
 
-fn questions(ask: AskedQuestions) -> Activity {
+fn questions(ask: QuestionSelection) -> Activity {
     Activity::AuthenticateWithQuestions(QuestionAuthentication::asking(ask))
 }
 
@@ -35,14 +35,17 @@ fn an_action_without_authentication_is_refused() {
         })
     };
     let agreement = |text: &str| Activity::AcceptAgreement(AcceptAgreement::new(text));
-    assert_eq!(problems(vec![reset()]), [WorkflowProblem::ActsUnauthenticated(1)]);
-    assert_eq!(problems(vec![agreement("Read this."), reset()]), [WorkflowProblem::ActsUnauthenticated(2)]);
-    for nothing in [AskedQuestions::Random(0), AskedQuestions::These(Vec::new())] {
+    assert_eq!(problems(vec![reset()]), [WorkflowConfigError::ActsUnauthenticated(1)]);
+    assert_eq!(
+        problems(vec![agreement("Read this."), reset()]),
+        [WorkflowConfigError::ActsUnauthenticated(2)]
+    );
+    for nothing in [QuestionSelection::Random(0), QuestionSelection::These(Vec::new())] {
         let problems = problems(vec![questions(nothing)]);
-        assert_eq!(problems, [WorkflowProblem::AsksNothing(1), WorkflowProblem::NoAction]);
+        assert_eq!(problems, [WorkflowConfigError::AsksNothing(1), WorkflowConfigError::NoAction]);
     }
-    let empty = problems(vec![agreement(" "), questions(AskedQuestions::All), reset()]);
-    assert_eq!(empty, [WorkflowProblem::AgreementLength(1)]);
+    let empty = problems(vec![agreement(" "), questions(QuestionSelection::All), reset()]);
+    assert_eq!(empty, [WorkflowConfigError::AgreementLength(1)]);
 }
 
 #[test]
@@ -50,31 +53,34 @@ fn an_administrators_own_step_is_for_who_is_proved_and_proves_nothing() {
     let own =
         || Activity::Custom(Box::new(CustomActivity { name: "Badge".into(), ..CustomActivity::default() }));
     let unlock = || Activity::UnlockAccount(UnlockAccount::default());
-    let before = problems(vec![own(), questions(AskedQuestions::All), unlock()]);
-    assert_eq!(before, [WorkflowProblem::ActsUnauthenticated(1)]);
+    let before = problems(vec![own(), questions(QuestionSelection::All), unlock()]);
+    assert_eq!(before, [WorkflowConfigError::ActsUnauthenticated(1)]);
     let alone = problems(vec![own(), unlock()]);
-    assert_eq!(alone, [WorkflowProblem::ActsUnauthenticated(1), WorkflowProblem::ActsUnauthenticated(2)]);
-    assert_eq!(problems(vec![questions(AskedQuestions::All), own()]), []);
-    let unnamed = problems(vec![questions(AskedQuestions::All), Activity::Custom(Box::default())]);
-    assert_eq!(unnamed, [WorkflowProblem::Custom(2, CustomProblem::Name)]);
+    assert_eq!(
+        alone,
+        [WorkflowConfigError::ActsUnauthenticated(1), WorkflowConfigError::ActsUnauthenticated(2)]
+    );
+    assert_eq!(problems(vec![questions(QuestionSelection::All), own()]), []);
+    let unnamed = problems(vec![questions(QuestionSelection::All), Activity::Custom(Box::default())]);
+    assert_eq!(unnamed, [WorkflowConfigError::Custom(2, CustomActivityError::Name)]);
 }
 
-fn around(script: &str) -> Option<Box<Hooks>> {
-    Some(Box::new(Hooks { script: script.to_owned(), ..Hooks::default() }))
+fn around(script: &str) -> Option<Box<ActivityHooks>> {
+    Some(Box::new(ActivityHooks { script: script.to_owned(), ..ActivityHooks::default() }))
 }
 
 #[test]
 fn a_script_stands_around_what_does_something_for_somebody_who_is_proved() {
     let unlock = |around| Activity::UnlockAccount(UnlockAccount { around });
-    let asks = || questions(AskedQuestions::All);
+    let asks = || questions(QuestionSelection::All);
     assert_eq!(problems(vec![asks(), unlock(around("fn pre_load(run) {}"))]), []);
     let before = problems(vec![unlock(around("fn pre_load(run) {}")), asks()]);
-    assert_eq!(before, [WorkflowProblem::ActsUnauthenticated(1)]);
+    assert_eq!(before, [WorkflowConfigError::ActsUnauthenticated(1)]);
     let command = Some("ask".parse().unwrap());
-    let alone = Some(Box::new(Hooks { command, ..Hooks::default() }));
+    let alone = Some(Box::new(ActivityHooks { command, ..ActivityHooks::default() }));
     assert_eq!(problems(vec![asks(), unlock(alone)]), []);
-    for wrong in ["", " \n", &"x".repeat(CustomActivity::LONGEST_SCRIPT + 1)] {
-        assert_eq!(problems(vec![asks(), unlock(around(wrong))]), [WorkflowProblem::Around(2)]);
+    for wrong in ["", " \n", &"x".repeat(CustomActivity::MAX_SCRIPT_LEN + 1)] {
+        assert_eq!(problems(vec![asks(), unlock(around(wrong))]), [WorkflowConfigError::InvalidHooks(2)]);
     }
 
     let captcha = Activity::Captcha(Captcha::default());
@@ -97,16 +103,19 @@ fn a_script_stands_around_what_does_something_for_somebody_who_is_proved() {
 #[test]
 fn changing_a_password_needs_the_old_one() {
     let change = Activity::ChangePassword(ChangePassword::default());
-    assert_eq!(problems(vec![questions(AskedQuestions::All), change]), [WorkflowProblem::NeedsPassword(2)]);
+    assert_eq!(
+        problems(vec![questions(QuestionSelection::All), change]),
+        [WorkflowConfigError::NeedsPassword(2)]
+    );
 }
 
 #[test]
 fn a_way_back_stands_before_what_may_fail() {
     let back = Activity::RestartOnError(RestartOnError {});
     let unlock = Activity::UnlockAccount(UnlockAccount::default());
-    let asks = questions(AskedQuestions::All);
+    let asks = questions(QuestionSelection::All);
     assert_eq!(problems(vec![asks.clone(), back.clone(), unlock.clone()]), []);
-    assert_eq!(problems(vec![asks, unlock, back]), [WorkflowProblem::RestartsNothing(3)]);
+    assert_eq!(problems(vec![asks, unlock, back]), [WorkflowConfigError::RestartsNothing(3)]);
 }
 
 fn captcha(difficulty: u8, pause: Span) -> Activity {
@@ -114,13 +123,13 @@ fn captcha(difficulty: u8, pause: Span) -> Activity {
 }
 
 fn mail_code(digits: u8, life: Span) -> AuthenticationMethod {
-    AuthenticationMethod::MailCode(MailCodeAuthentication { digits, life, to: CodeAddress::Directory })
+    AuthenticationMethod::MailCode(EmailCodeAuthentication { digits, life, to: CodeAddress::Directory })
 }
 
 #[test]
 fn settings_out_of_their_bounds_are_refused_where_they_stand() {
     let unlock = || Activity::UnlockAccount(UnlockAccount::default());
-    let asks = || questions(AskedQuestions::All);
+    let asks = || questions(QuestionSelection::All);
     for (difficulty, pause, right) in [
         (8, Span(0), true),
         (22, Span::minutes(1), true),
@@ -128,18 +137,18 @@ fn settings_out_of_their_bounds_are_refused_where_they_stand() {
         (23, Span(0), false),
         (16, Span(60_001), false),
     ] {
-        let expected = if right { vec![] } else { vec![WorkflowProblem::CaptchaBounds(1)] };
+        let expected = if right { vec![] } else { vec![WorkflowConfigError::CaptchaBounds(1)] };
         assert_eq!(problems(vec![captcha(difficulty, pause), asks(), unlock()]), expected);
     }
     let minutes = Span::minutes;
     for (digits, life, right) in
         [(6, minutes(1), true), (10, minutes(30), true), (5, minutes(9), false), (6, minutes(31), false)]
     {
-        let expected = if right { vec![] } else { vec![WorkflowProblem::MailCodeBounds(1)] };
+        let expected = if right { vec![] } else { vec![WorkflowConfigError::MailCodeBounds(1)] };
         assert_eq!(problems(vec![mail_code(digits, life).activity(), unlock()]), expected);
     }
     let nothing = Activity::SubscribeToNotifications(SubscribeToNotifications::of([]));
-    assert_eq!(problems(vec![asks(), nothing]), [WorkflowProblem::NothingToTurnOff(2)]);
+    assert_eq!(problems(vec![asks(), nothing]), [WorkflowConfigError::NothingToTurnOff(2)]);
 }
 
 #[test]
@@ -151,18 +160,18 @@ fn methods_are_a_choice_among_different_ones_each_valid_and_prove_no_password() 
         problems(vec![Activity::AuthenticationMethods(AuthenticationMethods::any_of(offered)), then])
     };
     let unlock = || Activity::UnlockAccount(UnlockAccount::default());
-    let all = asks(AskedQuestions::All);
-    let none = asks(AskedQuestions::Random(0));
+    let all = asks(QuestionSelection::All);
+    let none = asks(QuestionSelection::Random(0));
     let code = mail_code(6, Span::minutes(5));
     assert_eq!(of(&[&all, &password, &code], unlock()), []);
     for too_few in [&[][..], &[&password], &[&all, &all]] {
-        assert_eq!(of(too_few, unlock()), [WorkflowProblem::NoChoice(1)]);
+        assert_eq!(of(too_few, unlock()), [WorkflowConfigError::NoChoice(1)]);
     }
-    assert_eq!(of(&[&password, &none], unlock()), [WorkflowProblem::AsksNothing(1)]);
+    assert_eq!(of(&[&password, &none], unlock()), [WorkflowConfigError::AsksNothing(1)]);
     let short = mail_code(4, Span::minutes(5));
-    assert_eq!(of(&[&password, &short], unlock()), [WorkflowProblem::MailCodeBounds(1)]);
+    assert_eq!(of(&[&password, &short], unlock()), [WorkflowConfigError::MailCodeBounds(1)]);
     let change = Activity::ChangePassword(ChangePassword::default());
-    assert_eq!(of(&[&password, &code], change), [WorkflowProblem::NeedsPassword(2)]);
+    assert_eq!(of(&[&password, &code], change), [WorkflowConfigError::NeedsPassword(2)]);
 }
 
 #[test]
@@ -173,7 +182,7 @@ fn the_compact_form_has_no_byte_of_what_came_later() {
         Workflow { activities: vec![Activity::EditProfile(EditProfile::default())], ..defaults().remove(0) };
     let later = Workflow {
         hidden: true,
-        notices: Some(Notices::default()),
+        notices: Some(NoticeRecipients::default()),
         names: [(Language::german(), "Los")].into(),
         descriptions: [(Language::german(), "Los")].into(),
         activities: vec![Activity::EditProfile(EditProfile {
@@ -187,15 +196,15 @@ fn the_compact_form_has_no_byte_of_what_came_later() {
 
 #[test]
 fn a_code_to_the_address_of_the_directory_is_written_as_before() {
-    let usual = MailCodeAuthentication::default();
+    let usual = EmailCodeAuthentication::default();
     assert_eq!(serde_json::to_string(&usual).unwrap(), r#"{"digits":6,"life":600000}"#);
-    let private = MailCodeAuthentication { to: CodeAddress::PrivateOrDirectory, ..usual };
-    let bytes = |code: &MailCodeAuthentication| {
+    let private = EmailCodeAuthentication { to: CodeAddress::PrivateOrDirectory, ..usual };
+    let bytes = |code: &EmailCodeAuthentication| {
         bincode::serde::encode_to_vec(code, bincode::config::standard()).unwrap()
     };
     assert_eq!(bytes(&private), bytes(&usual));
     let document = serde_json::to_string(&private).unwrap();
-    assert_eq!(serde_json::from_str::<MailCodeAuthentication>(&document).unwrap(), private);
+    assert_eq!(serde_json::from_str::<EmailCodeAuthentication>(&document).unwrap(), private);
 }
 
 #[test]

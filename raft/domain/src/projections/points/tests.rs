@@ -1,7 +1,7 @@
 //! Tests of the plan for each kind of point, and of the format that clients read.
 
 use super::*;
-use crate::ports::connection_point::CONTAINER;
+use crate::ports::connection_point::CONTAINER_RDN;
 use crate::types::blob::Blob;
 
 const OURS: RealmId = RealmId(uuid::Uuid::from_u128(1));
@@ -9,8 +9,8 @@ const OTHER: RealmId = RealmId(uuid::Uuid::from_u128(2));
 const OWN: Fence = Fence { term: 5, index: 50 };
 const NOW: Timestamp = Timestamp(1_795_647_600_000);
 
-fn point(node: u64) -> Point {
-    Point {
+fn point(node: u64) -> ConnectionPoint {
+    ConnectionPoint {
         realm: OURS,
         node: NodeId(node),
         offer: None,
@@ -19,9 +19,9 @@ fn point(node: u64) -> Point {
 }
 
 /// The point as it is found after it was written.
-fn written(point: &Point, stamp: Timestamp, fence: Fence) -> FoundPoint {
-    FoundPoint {
-        dn: DistinguishedName::parse(&format!("CN={},{CONTAINER},DC=x", point.name())).unwrap(),
+fn written(point: &ConnectionPoint, stamp: Timestamp, fence: Fence) -> ExistingPoint {
+    ExistingPoint {
+        dn: DistinguishedName::parse(&format!("CN={},{CONTAINER_RDN},DC=x", point.name())).unwrap(),
         name: point.name(),
         keywords: point.keywords(stamp),
         bindings: vec![point.url.clone()],
@@ -30,7 +30,7 @@ fn written(point: &Point, stamp: Timestamp, fence: Fence) -> FoundPoint {
     }
 }
 
-fn steps<'a>(wanted: &[Point], found: &'a [FoundPoint]) -> Vec<Step<'a>> {
+fn steps<'a>(wanted: &[ConnectionPoint], found: &'a [ExistingPoint]) -> Vec<PointAction<'a>> {
     plan(OURS, wanted.to_vec(), found, OWN, NOW).unwrap()
 }
 
@@ -47,7 +47,7 @@ fn the_form_of_a_point_is_fixed() {
     ];
     assert_eq!(point(7).keywords(NOW), expected);
     expected.reverse();
-    let found = FoundPoint { keywords: expected, ..written(&point(7), NOW, OWN) };
+    let found = ExistingPoint { keywords: expected, ..written(&point(7), NOW, OWN) };
     assert_eq!(found.urls(), ["https://n7.example:8443/PMUser/"]);
     assert_eq!((found.stamp(), found.version()), (Some(NOW), Some(version)));
     assert_eq!(steps(&[point(7)], &[found]), []);
@@ -55,31 +55,31 @@ fn the_form_of_a_point_is_fixed() {
 
 #[test]
 fn a_missing_point_is_published_and_a_true_one_is_left_alone() {
-    let found = [written(&point(1), NOW.minus(Span(REFRESH.0 - 1000)), OWN)];
-    let missing = Step::Publish { seen: None, point: point(2), stamp: NOW };
+    let found = [written(&point(1), NOW.minus(Span(REFRESH_INTERVAL.0 - 1000)), OWN)];
+    let missing = PointAction::Publish { seen: None, point: point(2), stamp: NOW };
     assert_eq!(steps(&[point(1), point(2)], &found), [missing]);
 }
 
 #[test]
 fn whatever_is_not_true_any_more_is_written_again() {
     let good = written(&point(1), NOW, OWN);
-    let moved = Point { url: "https://elsewhere/PMUser/".to_owned(), ..point(1) };
+    let moved = ConnectionPoint { url: "https://elsewhere/PMUser/".to_owned(), ..point(1) };
     let earlier_reign = Fence { term: OWN.term - 1, index: 90 };
     let mut more = good.clone();
     more.keywords.push("CONFIGURATION.SERVER_URLS=https://attacker/".to_owned());
     let cases = [
         written(&moved, NOW, OWN),
-        written(&point(1), NOW.minus(REFRESH), OWN),
+        written(&point(1), NOW.minus(REFRESH_INTERVAL), OWN),
         written(&point(1), NOW, earlier_reign),
         written(&point(1), NOW.plus(Span::hours(24)), OWN),
-        FoundPoint { keywords: Vec::new(), ..good.clone() },
-        FoundPoint { bindings: Vec::new(), ..good.clone() },
-        FoundPoint { token: None, fence: None, ..good },
+        ExistingPoint { keywords: Vec::new(), ..good.clone() },
+        ExistingPoint { bindings: Vec::new(), ..good.clone() },
+        ExistingPoint { token: None, fence: None, ..good },
         more,
     ];
     for found in cases {
         let found = [found];
-        let expected = Step::Publish { seen: Some(&found[0]), point: point(1), stamp: NOW };
+        let expected = PointAction::Publish { seen: Some(&found[0]), point: point(1), stamp: NOW };
         assert_eq!(steps(&[point(1)], &found), [expected], "{found:?}");
     }
 }
@@ -88,28 +88,28 @@ fn whatever_is_not_true_any_more_is_written_again() {
 fn a_time_stamp_does_not_go_back_when_the_leader_before_had_a_faster_clock() {
     let ahead = NOW.plus(Span::seconds(20));
     let found = [written(&point(1), ahead, Fence { term: OWN.term - 1, index: 90 })];
-    let expected = Step::Publish { seen: Some(&found[0]), point: point(1), stamp: ahead };
+    let expected = PointAction::Publish { seen: Some(&found[0]), point: point(1), stamp: ahead };
     assert_eq!(steps(&[point(1)], &found), [expected]);
 }
 
 #[test]
 fn the_point_of_a_node_that_left_is_withdrawn_and_no_stranger_is_touched() {
-    let other_realm = written(&Point { realm: OTHER, ..point(3) }, NOW, OWN);
-    let foreign = FoundPoint {
+    let other_realm = written(&ConnectionPoint { realm: OTHER, ..point(3) }, NOW, OWN);
+    let foreign = ExistingPoint {
         name: "old product".to_owned(),
         keywords: vec!["CONFIGURATION.SERVER_URLS=https://old/;https://older/".to_owned()],
         fence: None,
         ..written(&point(9), NOW, OWN)
     };
     // A point with our keywords but another name is a copy, and not ours.
-    let copy = FoundPoint { name: "copy".to_owned(), ..written(&point(1), NOW, OWN) };
-    let zeros = FoundPoint { name: point(3).name().replace("-3", "-03"), ..copy.clone() };
-    assert_eq!(other_realm.owner(OURS), Owner::OtherRealm { realm: OTHER });
-    assert_eq!([&foreign, &copy, &zeros].map(|found| found.owner(OURS)), [Owner::Foreign; 3]);
+    let copy = ExistingPoint { name: "copy".to_owned(), ..written(&point(1), NOW, OWN) };
+    let zeros = ExistingPoint { name: point(3).name().replace("-3", "-03"), ..copy.clone() };
+    assert_eq!(other_realm.owner(OURS), PointOwner::OtherRealm { realm: OTHER });
+    assert_eq!([&foreign, &copy, &zeros].map(|found| found.owner(OURS)), [PointOwner::Foreign; 3]);
     assert_eq!(foreign.urls(), ["https://old/", "https://older/"]);
     let found =
         [written(&point(1), NOW, OWN), other_realm, written(&point(3), NOW, OWN), foreign, copy, zeros];
-    assert_eq!(steps(&[point(1)], &found), [Step::Withdraw(&found[2])]);
+    assert_eq!(steps(&[point(1)], &found), [PointAction::Withdraw(&found[2])]);
 }
 
 #[test]
@@ -124,7 +124,7 @@ fn a_newer_fence_on_any_of_them_stops_everything() {
 
 #[test]
 fn a_url_that_finds_no_room_is_told_with_its_node() {
-    let long = Point { url: format!("https://{}/PMUser/", "a".repeat(230)), ..point(4) };
-    let other = Step::Publish { seen: None, point: point(5), stamp: NOW };
-    assert_eq!(steps(&[long, point(5)], &[]), [Step::GiveUp(NodeId(4)), other]);
+    let long = ConnectionPoint { url: format!("https://{}/PMUser/", "a".repeat(230)), ..point(4) };
+    let other = PointAction::Publish { seen: None, point: point(5), stamp: NOW };
+    assert_eq!(steps(&[long, point(5)], &[]), [PointAction::GiveUp(NodeId(4)), other]);
 }

@@ -1,15 +1,15 @@
 //! Join tokens and API tokens.
 
-use super::Change;
+use super::ApplyContext;
 use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
-use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::token::{ApiToken, JoinToken, TokenRecord};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ApiTokenId, JoinTokenId, NodeId};
 
-impl Change<'_> {
-    pub(super) fn create_join_token(&mut self, token: JoinToken) -> Outcome {
+impl ApplyContext<'_> {
+    pub(super) fn create_join_token(&mut self, token: JoinToken) -> CommandOutcome {
         let id = token.id;
         let role = token.role;
         if self.state.join_tokens.contains_key(&id) {
@@ -22,10 +22,10 @@ impl Change<'_> {
             self.touch(CellKey::JoinTokenRecord(id));
         }
         self.audit(AuditEvent::JoinTokenCreated(id, role), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    pub(super) fn create_replacement(&mut self, token: JoinToken, replaces: NodeId) -> Outcome {
+    pub(super) fn create_replacement(&mut self, token: JoinToken, replaces: NodeId) -> CommandOutcome {
         let instance = self.state.instances.get(&replaces).filter(|instance| instance.is_active());
         let role = instance.ok_or(Rejection::NotFound)?.role;
         let id = token.id;
@@ -33,7 +33,7 @@ impl Change<'_> {
         self.state.replacements.insert(id, replaces);
         self.touch(CellKey::Replacement(id));
         self.audit(AuditEvent::ReplacementTokenCreated(id, replaces), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     /// A removed node no longer needs replacing. Its replacement tokens still admit a node.
@@ -45,7 +45,7 @@ impl Change<'_> {
         }
     }
 
-    pub(super) fn create_api_token(&mut self, token: ApiToken) -> Outcome {
+    pub(super) fn create_api_token(&mut self, token: ApiToken) -> CommandOutcome {
         let id = token.id;
         if self.state.api_tokens.contains_key(&id) {
             return Err(Rejection::TokenInvalid);
@@ -56,21 +56,21 @@ impl Change<'_> {
             self.put_api_token_record(id, record);
         }
         self.audit(AuditEvent::ApiTokenCreated(id), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    pub(super) fn revoke_api_token(&mut self, id: ApiTokenId) -> Outcome {
+    pub(super) fn revoke_api_token(&mut self, id: ApiTokenId) -> CommandOutcome {
         self.state.api_tokens.remove(&id).ok_or(Rejection::NotFound)?;
         self.touch(CellKey::ApiToken(id));
         if self.state.api_token_records.remove(&id).is_some() {
             self.touch(CellKey::ApiTokenRecord(id));
         }
         self.audit(AuditEvent::ApiTokenRevoked(id), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     /// A used token stays: it records the origin of a node.
-    pub(super) fn revoke_join_token(&mut self, id: JoinTokenId) -> Outcome {
+    pub(super) fn revoke_join_token(&mut self, id: JoinTokenId) -> CommandOutcome {
         let token = self.state.join_tokens.get(&id).ok_or(Rejection::NotFound)?;
         if token.used_by.is_some() {
             return Err(Rejection::ConditionFailed { current: None });
@@ -84,12 +84,12 @@ impl Change<'_> {
             self.touch(CellKey::JoinTokenRecord(id));
         }
         self.audit(AuditEvent::JoinTokenRevoked(id), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     /// Tokens from before the seventh level get a record at their next use, which does not name who created
     /// them.
-    pub(super) fn note_token_use(&mut self, id: ApiTokenId) -> Outcome {
+    pub(super) fn note_token_use(&mut self, id: ApiTokenId) -> CommandOutcome {
         if !self.state.api_tokens.contains_key(&id) {
             return Err(Rejection::NotFound);
         }
@@ -98,7 +98,7 @@ impl Change<'_> {
         if record.is_stale(self.at) {
             self.put_api_token_record(id, TokenRecord { last_used: Some(self.at), ..record });
         }
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     fn put_api_token_record(&mut self, id: ApiTokenId, record: TokenRecord) {

@@ -1,10 +1,10 @@
 //! Attempts: counted first, decided after.
 
-use super::Change;
-use crate::authentication::lockout::{AttemptTarget, AttemptVerdict, Counter, LockoutSettings};
+use super::ApplyContext;
+use crate::authentication::lockout::{AttemptCounter, AttemptTarget, AttemptVerdict, LockoutSettings};
 use crate::state::audit::AuditEvent;
-use crate::state::outcome::{Effect, Outcome, Rejection};
-use crate::state::{CellKey, State};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::{CellKey, RealmState};
 use crate::types::ids::{AttemptId, KeyedHash, PolicyId};
 use crate::types::time::Timestamp;
 
@@ -15,7 +15,7 @@ fn subject_of(target: AttemptTarget) -> Option<KeyedHash> {
     }
 }
 
-impl State {
+impl RealmState {
     /// Until when a target is locked, if it is.
     #[must_use]
     pub fn locked_until(&self, target: AttemptTarget, at: Timestamp) -> Option<Timestamp> {
@@ -24,7 +24,7 @@ impl State {
 
     /// The counter that locks a user's self-service for every browser, or else the one for unknown browsers.
     #[must_use]
-    pub fn user_counter(&self, subject: KeyedHash, at: Timestamp) -> Option<&Counter> {
+    pub fn user_counter(&self, subject: KeyedHash, at: Timestamp) -> Option<&AttemptCounter> {
         let targets = [AttemptTarget::User(subject), AttemptTarget::UnknownBrowsers(subject)];
         let counters = targets.into_iter().filter_map(|target| self.counter(target));
         counters.max_by_key(|counter| (counter.imposed_lock(at), counter.locked_at(at), counter.last_attempt))
@@ -51,18 +51,18 @@ impl State {
     }
 
     #[must_use]
-    pub fn counter(&self, target: AttemptTarget) -> Option<&Counter> {
+    pub fn counter(&self, target: AttemptTarget) -> Option<&AttemptCounter> {
         self.counters.get(&target)
     }
 }
 
-impl Change<'_> {
+impl ApplyContext<'_> {
     pub(super) fn count_attempt(
         &mut self,
         attempt: AttemptId,
         target: AttemptTarget,
         policy: Option<PolicyId>,
-    ) -> Outcome {
+    ) -> CommandOutcome {
         let config = self.state.config.as_ref().ok_or(Rejection::NoRealm)?;
         let settings = match (policy, target) {
             (Some(id), _) => config.policy(id).ok_or(Rejection::NotFound)?.lockout,
@@ -87,7 +87,7 @@ impl Change<'_> {
                 self.state.counters.insert(target, counter);
                 self.touch(CellKey::Counter(target));
                 self.audit(AuditEvent::AttemptCounted { remaining }, subject_of(target));
-                Ok(Effect::Attempt(verdict))
+                Ok(CommandEffect::Attempt(verdict))
             }
         }
     }
@@ -97,12 +97,12 @@ impl Change<'_> {
         attempt: AttemptId,
         target: AttemptTarget,
         right: bool,
-    ) -> Outcome {
+    ) -> CommandOutcome {
         if !self.decide_on(target, attempt, right) {
             return Err(Rejection::NotFound);
         }
         self.audit_decision(right, subject_of(target));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     /// Returns false if the attempt is not among the undecided ones of this target.
@@ -124,14 +124,14 @@ impl Change<'_> {
         self.audit(if right { AuditEvent::AttemptSucceeded } else { AuditEvent::AttemptFailed }, subject);
     }
 
-    pub(super) fn take_back_attempts(&mut self, source: KeyedHash, attempts: &[AttemptId]) -> Outcome {
+    pub(super) fn take_back_attempts(&mut self, source: KeyedHash, attempts: &[AttemptId]) -> CommandOutcome {
         for attempt in attempts {
             self.decide_on(AttemptTarget::Source(source), *attempt, true);
         }
         let right = self.state.right_attempts.entry(source).or_default();
         *right = right.with_one_more(self.at);
         self.touch(CellKey::RightAttempts(source));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     pub(super) fn forget_right_attempts(&mut self) {
@@ -142,7 +142,7 @@ impl Change<'_> {
         }
     }
 
-    pub(super) fn lift_lock(&mut self, subject: KeyedHash) -> Outcome {
+    pub(super) fn lift_lock(&mut self, subject: KeyedHash) -> CommandOutcome {
         let counted =
             self.state.targets_of(subject).filter(|target| self.state.counters.contains_key(target));
         let targets: Vec<_> = counted.collect();
@@ -154,6 +154,6 @@ impl Change<'_> {
             self.touch(CellKey::Counter(target));
         }
         self.audit(AuditEvent::LockLifted, Some(subject));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 }

@@ -1,37 +1,37 @@
 //! Bulk tasks: requested, approved, and worked off a few users at a time.
 
-use super::Change;
+use super::ApplyContext;
 use crate::authentication::lockout::AttemptTarget;
-use crate::mail::QueuedMail;
-use crate::planted::{self, Plant};
+use crate::email::QueuedEmail;
+use crate::planted::{self, PlantedBug};
 use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::bulk_task::{
-    BulkPlan, BulkStatus, BulkStep, BulkTask, Decision, LockChange, Measures, RemovalNotice, UserIndexes,
-    UserResult,
+    BulkDecision, BulkMeasures, BulkPlan, BulkStatus, BulkStep, BulkTask, LockChange, RemovalNotice,
+    UserIndexes, UserResult,
 };
-use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{BulkTaskId, KeyedHash};
 use crate::types::sealed::Sealed;
 use crate::types::time::Span;
 use std::collections::BTreeMap;
 
-const NOT_NOW: Rejection = Rejection::ConditionFailed { current: None };
+const CONDITION_FAILED: Rejection = Rejection::ConditionFailed { current: None };
 
-impl Change<'_> {
-    pub(super) fn bulk_task(&mut self, id: BulkTaskId, step: BulkStep) -> Outcome {
+impl ApplyContext<'_> {
+    pub(super) fn bulk_task(&mut self, id: BulkTaskId, step: BulkStep) -> CommandOutcome {
         let present = self.state.bulk_tasks.get(&id).cloned();
         let status = present.as_ref().map(|task| task.status(self.at));
         let is_running = status == Some(BulkStatus::Running);
         let task = match (step, present) {
             // The form was sent again.
-            (BulkStep::Request { .. } | BulkStep::Propose { .. }, Some(_)) => return Ok(Effect::Done),
+            (BulkStep::Request { .. } | BulkStep::Propose { .. }, Some(_)) => return Ok(CommandEffect::Done),
             (BulkStep::Request { plan, users }, None) => self.request_bulk_task(id, plan, users)?,
             (BulkStep::Propose { plan, users }, None) => {
                 BulkTask { needs_approval: true, ..self.request_bulk_task(id, plan, users)? }
             }
-            (BulkStep::Announce { plan, .. }, None) if plan.users as usize > BulkTask::MOST_USERS => {
+            (BulkStep::Announce { plan, .. }, None) if plan.users as usize > BulkTask::MAX_USERS => {
                 return Err(Rejection::TooLarge);
             }
             (BulkStep::Announce { plan, users }, None) => {
@@ -42,7 +42,7 @@ impl Change<'_> {
             (_, None) => return Err(Rejection::NotFound),
             (BulkStep::Approve, Some(task))
                 if status == Some(BulkStatus::AwaitsApproval)
-                    && (task.requested.by != self.actor || planted::on(Plant::ApproveOwnTask)) =>
+                    && (task.requested.by != self.actor || planted::on(PlantedBug::ApproveOwnTask)) =>
             {
                 self.audit(AuditEvent::BulkTaskApproved(id), None);
                 BulkTask { approved: Some(self.decision()), ..task }
@@ -52,8 +52,9 @@ impl Change<'_> {
                 BulkTask { stopped: Some(self.decision()), ..task }
             }
             (BulkStep::Take { from, subjects }, Some(mut task)) if is_running && task.taken == from => {
-                let taken =
-                    after(from, &subjects).filter(|taken| *taken <= task.plan.users).ok_or(NOT_NOW)?;
+                let taken = after(from, &subjects)
+                    .filter(|taken| *taken <= task.plan.users)
+                    .ok_or(CONDITION_FAILED)?;
                 let notifies =
                     task.plan.measures.remove_credentials() && self.state.level >= FeatureLevel::NINTH;
                 for (index, subject) in (from..taken).zip(subjects) {
@@ -68,18 +69,19 @@ impl Change<'_> {
             (BulkStep::Finish { from, results }, Some(task))
                 if !task.lacks_approval() && task.done == from =>
             {
-                let done = after(from, &results).filter(|done| *done <= task.taken).ok_or(NOT_NOW)?;
-                let done = task.taken.min(done.saturating_add(planted::on(Plant::BulkSkipsUser).into()));
+                let done =
+                    after(from, &results).filter(|done| *done <= task.taken).ok_or(CONDITION_FAILED)?;
+                let done = task.taken.min(done.saturating_add(planted::on(PlantedBug::BulkSkipsUser).into()));
                 let task = self.record_results(task, results);
                 self.move_on(id, task, done)
             }
             (BulkStep::Hold { code }, Some(task)) if is_running => BulkTask { trouble: Some(code), ..task },
             (BulkStep::Notify(notices), Some(task)) => self.queue_removal_notices(task, notices)?,
-            _ => return Err(NOT_NOW),
+            _ => return Err(CONDITION_FAILED),
         };
         self.state.bulk_tasks.insert(id, BulkTask { changed_at: self.at, ..task });
         self.touch(CellKey::BulkTask(id));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     fn queue_removal_notices(
@@ -89,14 +91,14 @@ impl Change<'_> {
     ) -> Result<BulkTask, Rejection> {
         for notice in &notices {
             if !task.unnotified.remove(notice.index) {
-                return Err(NOT_NOW);
+                return Err(CONDITION_FAILED);
             }
             notice.email.iter().try_for_each(|email| self.may_take_mail(&email.content))?;
         }
         if !self.state.has_room_for_task_emails(notices.len()) {
             return Err(Rejection::OutboxFull);
         }
-        let not_after = self.at.plus(QueuedMail::LONGEST);
+        let not_after = self.at.plus(QueuedEmail::MAX_LIFETIME);
         for RemovalNotice { subject, email, .. } in notices {
             let Some(email) = email else { continue };
             // Fails only for an email that is queued already.
@@ -105,8 +107,8 @@ impl Change<'_> {
         Ok(task)
     }
 
-    fn decision(&self) -> Decision {
-        Decision { by: self.actor.clone(), at: self.at, note: self.detail.clone() }
+    fn decision(&self) -> BulkDecision {
+        BulkDecision { by: self.actor.clone(), at: self.at, note: self.detail.clone() }
     }
 
     fn request_bulk_task(
@@ -118,7 +120,7 @@ impl Change<'_> {
         let config = self.state.config.as_ref().ok_or(Rejection::NoRealm)?;
         config.connection(plan.connection).ok_or(Rejection::NotFound)?;
         let needs_approval = config.general.factors.staff.bulk_approval;
-        if self.state.bulk_tasks.len() >= BulkTask::MOST_KEPT {
+        if self.state.bulk_tasks.len() >= BulkTask::MAX_STORED {
             let over = self.state.bulk_tasks().filter(|(_, task)| task.is_over(self.at));
             let (oldest, _) = over
                 .min_by_key(|(_, task)| (!task.unnotified.is_empty(), task.changed_at))
@@ -144,9 +146,9 @@ impl Change<'_> {
         })
     }
 
-    fn take_user(&mut self, subject: KeyedHash, measures: Measures) {
+    fn take_user(&mut self, subject: KeyedHash, measures: BulkMeasures) {
         match measures.lock {
-            Some(LockChange::Lock(span)) => self.lock_user(subject, span.min(BulkTask::LONGEST_LOCK)),
+            Some(LockChange::Lock(span)) => self.lock_user(subject, span.min(BulkTask::MAX_LOCK_DURATION)),
             Some(LockChange::Unlock) if self.state.any_lock(subject, self.at).is_some() => {
                 // Cannot fail: a locked user has a counter.
                 let _ = self.lift_lock(subject);
@@ -193,7 +195,7 @@ impl Change<'_> {
             }
             let Some(problem) = problem else { continue };
             task.failed = task.failed.saturating_add(1);
-            if task.problems.len() < BulkTask::MOST_PROBLEMS {
+            if task.problems.len() < BulkTask::MAX_PROBLEMS {
                 task.problems.insert(place, problem);
             }
         }

@@ -3,10 +3,10 @@
 
 use crate::state::command::Action;
 use crate::state::ticket::{Ticket, TicketState};
-use crate::state::{CellKey, State};
+use crate::state::{CellKey, RealmState};
 use crate::types::time::Timestamp;
 
-impl State {
+impl RealmState {
     /// Moves times that lie in the future to now. Returns the cells that this changes.
     pub(super) fn end_as_of(&mut self, now: Timestamp) -> Vec<CellKey> {
         let mut touched = Vec::new();
@@ -28,7 +28,7 @@ impl State {
                 touched.push(CellKey::Exchange(subject, id));
             }
         }
-        let expires_at = now.plus(Action::MAX_TICKET_LIFE);
+        let expires_at = now.plus(Action::MAX_TICKET_LIFETIME);
         for (id, ticket) in &self.tickets.clone() {
             if ticket.state == TicketState::Open && ticket.expires_at > expires_at {
                 self.tickets.insert(*id, Ticket { expires_at, ..ticket.clone() });

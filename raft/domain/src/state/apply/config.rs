@@ -1,17 +1,17 @@
 //! Configuration changes: compare-and-set on the revision that the editor saw. Each revision is kept for a while.
 
-use super::Change;
-use crate::config::{ConfigChange, Fault, InvalidField, RealmConfig};
+use super::ApplyContext;
+use crate::config::{ConfigChange, InvalidField, RealmConfig, ValidationError};
 use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
-use crate::state::config_history::{KeptRevision, Origin, surplus};
-use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::state::config_history::{RevisionOrigin, StoredRevision, surplus};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::realm_keys::unopenable;
 use crate::types::ids::Revision;
 use std::sync::Arc;
 
-impl Change<'_> {
-    pub(super) fn change_config(&mut self, base: Revision, change: ConfigChange) -> Outcome {
+impl ApplyContext<'_> {
+    pub(super) fn change_config(&mut self, base: Revision, change: ConfigChange) -> CommandOutcome {
         let config = self.state.config.as_ref().ok_or(Rejection::NoRealm)?;
         if config.revision != base {
             return Err(Rejection::StaleRevision { current: config.revision });
@@ -24,12 +24,12 @@ impl Change<'_> {
         }
         if let Some(index) = self.state.find_spanning_connection(&next) {
             let field = format!("connections[{index}].base");
-            return Err(self.invalid(vec![InvalidField { field, fault: Fault::SpansDirectories }]));
+            return Err(self.invalid(vec![InvalidField { field, fault: ValidationError::SpansDirectories }]));
         }
         let revision = next.revision;
         self.put_in_force(next);
         self.audit(AuditEvent::ConfigChanged(revision), None);
-        Ok(Effect::Config(revision))
+        Ok(CommandEffect::Config(revision))
     }
 
     /// The lowest number for a new revision. After a restore, the numbers of revisions made since the backup must not
@@ -43,8 +43,8 @@ impl Change<'_> {
     pub(super) fn put_in_force(&mut self, config: RealmConfig) {
         self.place_webhooks(&config);
         let config = Arc::new(config);
-        let origin = Origin { at: self.at, actor: self.actor.clone(), detail: self.detail.clone() };
-        self.keep(KeptRevision::new(Arc::clone(&config), Some(origin)));
+        let origin = RevisionOrigin { at: self.at, actor: self.actor.clone(), detail: self.detail.clone() };
+        self.keep(StoredRevision::new(Arc::clone(&config), Some(origin)));
         self.state.config = Some(config);
         self.touch(CellKey::Config);
         self.record_directories();
@@ -54,7 +54,7 @@ impl Change<'_> {
         }
     }
 
-    fn keep(&mut self, kept: KeptRevision) {
+    fn keep(&mut self, kept: StoredRevision) {
         let revision = kept.config.revision;
         self.state.revisions.insert(revision, kept);
         self.touch(CellKey::Revision(revision));

@@ -1,17 +1,17 @@
 //! Credentials: registered, used, removed, and sealed again after a key rotation.
 
-use super::Change;
+use super::ApplyContext;
 use crate::authentication::credential::{
     Credential, CredentialChange, CredentialKind, CredentialUse, ResealedCredential,
 };
+use crate::authentication::email_code::SealedEmail;
 use crate::authentication::lockout::AttemptTarget;
-use crate::authentication::mail_code::SealedMail;
 use crate::authentication::session::SessionId;
-use crate::mail::QueuedMail;
-use crate::planted::{self, Plant};
+use crate::email::QueuedEmail;
+use crate::planted::{self, PlantedBug};
 use crate::state::audit::{AuditEvent, AuditRecord};
-use crate::state::outcome::{Effect, Outcome, Rejection};
-use crate::state::{CellKey, State};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{CredentialId, KeyedHash};
 use std::sync::Arc;
@@ -21,7 +21,7 @@ fn is_removal(record: &AuditRecord) -> bool {
     matches!(record.event, AuditEvent::CredentialRemoved(_))
 }
 
-impl State {
+impl RealmState {
     /// The credentials of a user.
     pub fn credentials(&self, subject: KeyedHash) -> impl Iterator<Item = &Credential> {
         let first = CredentialId(Uuid::nil());
@@ -35,7 +35,7 @@ impl State {
     pub fn ever_had_factor(&self, subject: KeyedHash) -> bool {
         if self.credentials(subject).next().is_some() {
             true
-        } else if planted::on(Plant::ForgetFormerFactors) {
+        } else if planted::on(PlantedBug::ForgetFormerFactors) {
             false
         } else if self.level < FeatureLevel::NINTH {
             self.audit_of(subject).any(is_removal)
@@ -92,18 +92,18 @@ impl State {
     }
 }
 
-impl Change<'_> {
+impl ApplyContext<'_> {
     pub(super) fn change_credential(
         &mut self,
         subject: KeyedHash,
         by: Option<SessionId>,
         change: CredentialChange,
-        mails: Vec<SealedMail>,
-    ) -> Outcome {
+        mails: Vec<SealedEmail>,
+    ) -> CommandOutcome {
         mails.iter().try_for_each(|mail| self.may_take_mail(&mail.content))?;
         match change {
             CredentialChange::Add(new) if self.state.credentials.contains_key(&(subject, new.id)) => {
-                return Ok(Effect::Done);
+                return Ok(CommandEffect::Done);
             }
             CredentialChange::Add(new) => self.add_credential(subject, new, by)?,
             CredentialChange::Remove(id) => {
@@ -111,15 +111,15 @@ impl Change<'_> {
                 self.remove_credential(subject, id, by)?
             }
         };
-        for SealedMail { id, content } in mails {
+        for SealedEmail { id, content } in mails {
             // A full outbox must not keep a stolen credential valid.
             if let Err(refusal) =
-                self.queue_mail(id, Some(subject), content, self.at.plus(QueuedMail::NOTICE_LIFE))
+                self.queue_mail(id, Some(subject), content, self.at.plus(QueuedEmail::NOTICE_LIFETIME))
             {
                 self.audit(AuditEvent::Refused(refusal), Some(subject));
             }
         }
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     /// A run may have passed its proofs before an administrator locked the user.
@@ -135,16 +135,16 @@ impl Change<'_> {
         subject: KeyedHash,
         credential: Credential,
         by: Option<SessionId>,
-    ) -> Outcome {
+    ) -> CommandOutcome {
         let Credential { id, kind, .. } = credential;
         if self.state.credentials.contains_key(&(subject, id)) {
-            return Ok(Effect::Done);
+            return Ok(CommandEffect::Done);
         }
         self.refuse_imposed_lock(subject)?;
         let alike = self.state.credentials(subject).filter(|present| present.kind == kind);
         let alike: Vec<_> = alike.map(|present| present.id).collect();
-        if credential.content.0.as_bytes().len() > Credential::LARGEST
-            || credential.codes.len() > Credential::CODES
+        if credential.content.0.as_bytes().len() > Credential::MAX_CONTENT_BYTES
+            || credential.codes.len() > Credential::RECOVERY_CODE_COUNT
             || (!kind.is_single() && alike.len() >= kind.most())
         {
             return Err(Rejection::TooLarge);
@@ -154,7 +154,7 @@ impl Change<'_> {
         }
         self.put_credential(subject, credential);
         self.audit(AuditEvent::CredentialAdded(kind), Some(subject));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     pub(super) fn remove_credential(
@@ -162,7 +162,7 @@ impl Change<'_> {
         subject: KeyedHash,
         id: CredentialId,
         by: Option<SessionId>,
-    ) -> Outcome {
+    ) -> CommandOutcome {
         let removed = self.state.take_credential(subject, id).ok_or(Rejection::NotFound)?;
         self.touch(CellKey::Credential(subject, id));
         self.audit(AuditEvent::CredentialRemoved(removed.kind), Some(subject));
@@ -170,7 +170,7 @@ impl Change<'_> {
         if self.state.credentials(subject).next().is_none() {
             self.mark_had_factor(subject);
         }
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     /// Keeps what the audit window knows of removals before feature level 9.
@@ -187,24 +187,24 @@ impl Change<'_> {
         subject: KeyedHash,
         id: CredentialId,
         used: CredentialUse,
-    ) -> Outcome {
+    ) -> CommandOutcome {
         let present = self.state.credentials.get(&(subject, id)).ok_or(Rejection::TokenInvalid)?;
         let next = present.after(used, self.at).ok_or(Rejection::TokenInvalid)?;
         let kind = next.kind;
         let stays_unused = match kind {
-            CredentialKind::App => planted::on(Plant::ReuseAppCode),
-            CredentialKind::RecoveryCodes => planted::on(Plant::ReuseRecoveryCode),
+            CredentialKind::App => planted::on(PlantedBug::ReuseAppCode),
+            CredentialKind::RecoveryCodes => planted::on(PlantedBug::ReuseRecoveryCode),
             CredentialKind::Passkey | CredentialKind::Phone => false,
         };
         if !stays_unused {
             self.put_credential(subject, next);
         }
         self.audit(AuditEvent::CredentialUsed(kind), Some(subject));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     /// Replaces contents by the same ones under the present key. Skips credentials that were removed meanwhile.
-    pub(super) fn reseal_credentials(&mut self, resealed: Vec<ResealedCredential>) -> Outcome {
+    pub(super) fn reseal_credentials(&mut self, resealed: Vec<ResealedCredential>) -> CommandOutcome {
         let sealing = self.state.keys.as_ref().map(|keys| keys.sealing);
         if resealed.iter().any(|one| one.content.generation() != sealing) {
             return Err(Rejection::KeysChanged);
@@ -214,7 +214,7 @@ impl Change<'_> {
                 self.put_credential(subject, Credential { content, ..Credential::clone(present) });
             }
         }
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     /// Empties every set of recovery codes. Users see that none is left, and create new ones.

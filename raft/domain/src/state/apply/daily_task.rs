@@ -1,21 +1,21 @@
 //! Applies the steps of daily tasks: request, start, advance and end. An advance also queues the users' mails.
 
-use super::Change;
+use super::ApplyContext;
 use crate::config::RealmConfig;
 use crate::state::audit::AuditEvent;
 use crate::state::daily_task::{
-    DailyTask, TaskAdvance, TaskCount, TaskMail, TaskPlan, TaskRecord, TaskRun, TaskStep, UserStatistics,
+    DailyTask, TaskAdvance, TaskCount, TaskEmail, TaskPlan, TaskRecord, TaskRun, TaskStep, UserStatistics,
 };
-use crate::state::outcome::{Effect, Outcome, Rejection};
-use crate::state::{CellKey, State};
-use crate::types::document::Document;
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::{CellKey, RealmState};
+use crate::types::document::JsonDocument;
 use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
 use std::collections::BTreeSet;
 
-const NOT_AS_SEEN: Rejection = Rejection::ConditionFailed { current: None };
+const CONDITION_FAILED: Rejection = Rejection::ConditionFailed { current: None };
 
-impl State {
+impl RealmState {
     /// The task's record, if it was ever started or requested.
     #[must_use]
     pub fn task(&self, task: DailyTask) -> Option<&TaskRecord> {
@@ -77,57 +77,57 @@ impl State {
     }
 }
 
-impl Change<'_> {
-    pub(super) fn daily_task(&mut self, task: DailyTask, step: TaskStep) -> Outcome {
+impl ApplyContext<'_> {
+    pub(super) fn daily_task(&mut self, task: DailyTask, step: TaskStep) -> CommandOutcome {
         let config = self.state.config.as_ref().ok_or(Rejection::NoRealm)?;
         if task.connection().is_some_and(|connection| config.connection(connection).is_none()) {
             return Err(Rejection::NotFound);
         }
         match step {
-            TaskStep::Ask => self.ask_for(task),
-            TaskStep::Begin(Document(plan)) => self.begin_run(task, plan),
+            TaskStep::Request => self.ask_for(task),
+            TaskStep::Begin(JsonDocument(plan)) => self.begin_run(task, plan),
             TaskStep::Advance(advance) => self.advance_run(task, *advance),
             TaskStep::Hold { run, code } => {
                 let mut held = self.run_under_way(task, run)?;
                 held.trouble = Some(code);
                 self.put_run(task, held);
-                Ok(Effect::Done)
+                Ok(CommandEffect::Done)
             }
             TaskStep::End { run, counted, statistics } => self.end_run(task, run, counted, statistics),
         }
     }
 
-    fn ask_for(&mut self, task: DailyTask) -> Outcome {
+    fn ask_for(&mut self, task: DailyTask) -> CommandOutcome {
         let mut record = self.state.tasks.get(&task).cloned().unwrap_or_default();
         record.asked_at = Some(self.at);
         self.put_task(task, record);
         self.audit(AuditEvent::DailyTaskAsked(task), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    fn begin_run(&mut self, task: DailyTask, plan: TaskPlan) -> Outcome {
+    fn begin_run(&mut self, task: DailyTask, plan: TaskPlan) -> CommandOutcome {
         let last = self.state.tasks.get(&task).and_then(|record| record.run.as_ref());
         let is_next = match last {
             Some(last) => last.ended_at.is_some() && plan.number == last.plan.number.saturating_add(1),
             None => plan.number == 1,
         };
         if !is_next {
-            return Err(NOT_AS_SEEN);
+            return Err(CONDITION_FAILED);
         }
         self.forget_tasks();
         self.put_task(task, TaskRecord { asked_at: None, run: Some(TaskRun::begun(plan, self.at)) });
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    fn advance_run(&mut self, task: DailyTask, advance: TaskAdvance) -> Outcome {
+    fn advance_run(&mut self, task: DailyTask, advance: TaskAdvance) -> CommandOutcome {
         let mut run = self.run_under_way(task, advance.run)?;
         if run.place != advance.from || Some(advance.to) <= run.place {
-            return Err(NOT_AS_SEEN);
+            return Err(CONDITION_FAILED);
         }
         // Queue all of the step's mails or none.
         self.have_room_for(&advance.mails)?;
         let mut people: Vec<KeyedHash> = Vec::with_capacity(advance.mails.len());
-        for TaskMail { subject, content, not_after } in advance.mails {
+        for TaskEmail { subject, content, not_after } in advance.mails {
             let id = task.mail(advance.run, subject);
             if self.state.mail(id).is_none() {
                 self.take_mail(id, Some(subject), content, not_after)?;
@@ -141,11 +141,11 @@ impl Change<'_> {
         if !people.is_empty() {
             self.audit(AuditEvent::PeopleReminded { task, people }, None);
         }
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    fn have_room_for(&self, mails: &[TaskMail]) -> Result<(), Rejection> {
-        if mails.len() > TaskAdvance::MAX_MAILS {
+    fn have_room_for(&self, mails: &[TaskEmail]) -> Result<(), Rejection> {
+        if mails.len() > TaskAdvance::MAX_EMAILS {
             return Err(Rejection::TooLarge);
         }
         mails.iter().try_for_each(|mail| self.may_take_mail(&mail.content))?;
@@ -160,25 +160,25 @@ impl Change<'_> {
         task: DailyTask,
         run: u64,
         counted: TaskCount,
-        statistics: Option<Document<UserStatistics>>,
-    ) -> Outcome {
+        statistics: Option<JsonDocument<UserStatistics>>,
+    ) -> CommandOutcome {
         let mut run = self.run_under_way(task, run)?;
         run.counted = run.counted.plus(counted);
         run.trouble = None;
         run.ended_at = Some(self.at);
         let people = run.counted.people;
         self.put_run(task, run);
-        if let Some(Document(statistics)) = statistics {
+        if let Some(JsonDocument(statistics)) = statistics {
             self.state.statistics = Some(statistics.into());
             self.touch(CellKey::Statistics);
         }
         self.audit(AuditEvent::DailyTaskEnded { task, people }, None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     fn run_under_way(&self, task: DailyTask, number: u64) -> Result<TaskRun, Rejection> {
         let run = self.state.tasks.get(&task).and_then(TaskRecord::under_way);
-        run.filter(|run| run.plan.number == number).cloned().ok_or(NOT_AS_SEEN)
+        run.filter(|run| run.plan.number == number).cloned().ok_or(CONDITION_FAILED)
     }
 
     fn put_run(&mut self, task: DailyTask, run: TaskRun) {

@@ -1,24 +1,24 @@
 //! A new epoch: one node restarts the realm from the state of a lost cluster. This is not a command, since there is no
 //! cluster to agree on it. It is applied once, offline, before the first node starts.
 
-use super::Change;
+use super::ApplyContext;
 use crate::state::audit::{Actor, AuditEvent};
 use crate::state::command::NewNode;
-use crate::state::instance::{KeyWrap, Role};
+use crate::state::instance::{KeyWrap, NodeRole};
 use crate::state::outcome::Rejection;
-use crate::state::{CellKey, State};
+use crate::state::{CellKey, RealmState};
 use crate::types::ids::NodeId;
 use crate::types::time::Timestamp;
 
 /// The node that starts the epoch.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Founder {
+pub enum FirstNode {
     /// A new node restored from a backup. It gets an unused id.
     Restored {
         node: NewNode,
         /// The realm key, wrapped for this node.
         wrap: KeyWrap,
-        api_tokens: ApiTokens,
+        api_tokens: ApiTokenHandling,
     },
     /// A voter that still has its disk; it keeps its id and its wrap.
     Recovered(NodeId),
@@ -27,7 +27,7 @@ pub enum Founder {
 /// What happens to API tokens in a restored realm. A backup also has those that were revoked after it was
 /// made.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ApiTokens {
+pub enum ApiTokenHandling {
     /// They are revoked.
     Revoke,
     /// They are valid.
@@ -40,7 +40,7 @@ pub struct NewEpoch {
     /// Its number, higher than any before.
     pub epoch: u32,
     /// The node that starts it.
-    pub founder: Founder,
+    pub founder: FirstNode,
     pub at: Timestamp,
     /// The log index of the state.
     pub index: u64,
@@ -60,7 +60,7 @@ pub enum EpochError {
     NoVoter(NodeId),
 }
 
-impl State {
+impl RealmState {
     /// Starts an epoch with one node. Every other node is removed, and so are join tokens. The audit
     /// continues, and its first new record says what happened. Returns the founder's id.
     ///
@@ -73,13 +73,13 @@ impl State {
             return Err(EpochError::NotHigher(realm.epoch));
         }
         let (node, event) = match &founder {
-            Founder::Restored { .. } => {
+            FirstNode::Restored { .. } => {
                 let next = NodeId(self.totals.last_node.saturating_add(1));
                 (next, AuditEvent::RealmRestored { epoch, index })
             }
-            Founder::Recovered(node) => {
+            FirstNode::Recovered(node) => {
                 let own = self.instances.get(node);
-                if !own.is_some_and(|own| own.is_active() && own.role == Role::Voter) {
+                if !own.is_some_and(|own| own.is_active() && own.role == NodeRole::Voter) {
                     return Err(EpochError::NoVoter(*node));
                 }
                 (*node, AuditEvent::RealmRecovered { epoch, index })
@@ -90,13 +90,13 @@ impl State {
         // request.
         self.go_on_from(at, at);
         let actor = Actor::LocalOperator(node);
-        let mut change = Change { state: self, touched: vec![CellKey::Realm], at, actor, detail: None };
+        let mut change = ApplyContext { state: self, touched: vec![CellKey::Realm], at, actor, detail: None };
         change.audit(event, None);
         change.leave_alone(node);
-        if let Founder::Restored { node: new, wrap, api_tokens } = founder {
-            change.register(new, Role::Voter);
+        if let FirstNode::Restored { node: new, wrap, api_tokens } = founder {
+            change.register(new, NodeRole::Voter);
             change.state.wraps.insert(node, wrap);
-            if api_tokens == ApiTokens::Revoke {
+            if api_tokens == ApiTokenHandling::Revoke {
                 change.revoke_api_tokens();
             }
         }
@@ -114,12 +114,12 @@ impl State {
         at: Timestamp,
     ) -> Result<(), Rejection> {
         let actor = Actor::LocalOperator(node);
-        let mut change = Change { state: self, touched: Vec::new(), at, actor, detail: None };
+        let mut change = ApplyContext { state: self, touched: Vec::new(), at, actor, detail: None };
         change.certify_node(node, until).map(drop)
     }
 }
 
-impl Change<'_> {
+impl ApplyContext<'_> {
     /// Removes every node but one, and drops everything that would admit others.
     fn leave_alone(&mut self, founder: NodeId) {
         let others = self.state.instances.values().filter(|instance| !instance.is_removed());
@@ -175,7 +175,7 @@ mod tests {
         KeyWrap { generation: 1, wrapped: Blob::from(&b"wrapped"[..]) }
     }
 
-    fn apply(state: &mut State, number: u128, action: Action) {
+    fn apply(state: &mut RealmState, number: u128, action: Action) {
         let request = RequestId::Internal(Uuid::from_u128(number));
         let command = Command { request, at: Timestamp(9), actor: Actor::Realm, detail: None, action };
         state.apply(command).outcome.unwrap();
@@ -184,16 +184,16 @@ mod tests {
     fn token(number: u128) -> JoinToken {
         let id = JoinTokenId(Uuid::from_u128(number));
         let secret = KeyedHash([0; 32]);
-        JoinToken { id, secret, role: Role::Voter, expires_at: Timestamp(100), used_by: None }
+        JoinToken { id, secret, role: NodeRole::Voter, expires_at: Timestamp(100), used_by: None }
     }
 
-    fn restored(api_tokens: ApiTokens) -> Founder {
-        Founder::Restored { node: node("new"), wrap: wrap(), api_tokens }
+    fn restored(api_tokens: ApiTokenHandling) -> FirstNode {
+        FirstNode::Restored { node: node("new"), wrap: wrap(), api_tokens }
     }
 
     /// Three voters, an API token, a join token that waits, and one that is to replace node 1.
-    fn realm() -> State {
-        let mut state = State::default();
+    fn realm() -> RealmState {
+        let mut state = RealmState::default();
         let create = CreateRealm {
             realm: RealmId(Uuid::from_u128(1)),
             authority: String::new(),
@@ -226,11 +226,11 @@ mod tests {
         state
     }
 
-    fn begin(state: &mut State, epoch: u32, founder: Founder) -> Result<NodeId, EpochError> {
+    fn begin(state: &mut RealmState, epoch: u32, founder: FirstNode) -> Result<NodeId, EpochError> {
         state.begin_epoch(NewEpoch { epoch, founder, at: Timestamp(50), index: 77 })
     }
 
-    fn alone(state: &State) -> Vec<NodeId> {
+    fn alone(state: &RealmState) -> Vec<NodeId> {
         state.instances().filter(|instance| instance.is_active()).map(|instance| instance.id).collect()
     }
 
@@ -243,7 +243,7 @@ mod tests {
     fn a_restored_realm_has_one_new_node_and_nothing_lets_another_in() {
         let before = realm();
         let mut state = before.clone();
-        let founder = restored(ApiTokens::Keep);
+        let founder = restored(ApiTokenHandling::Keep);
         assert_eq!(begin(&mut state, 7, founder), Ok(NodeId(4)), "no id is used twice");
         assert_eq!(alone(&state), [NodeId(4)]);
         assert_eq!(state.wraps.keys().copied().collect::<Vec<_>>(), [NodeId(4)]);
@@ -261,10 +261,10 @@ mod tests {
     fn the_api_tokens_of_a_backup_are_revoked_one_by_one_or_kept() {
         let token = realm().api_tokens().next().unwrap().id;
         let mut kept = realm();
-        begin(&mut kept, 7, restored(ApiTokens::Keep)).unwrap();
+        begin(&mut kept, 7, restored(ApiTokenHandling::Keep)).unwrap();
         assert!(kept.api_token(token).is_some());
         let mut revoked = realm();
-        begin(&mut revoked, 7, restored(ApiTokens::Revoke)).unwrap();
+        begin(&mut revoked, 7, restored(ApiTokenHandling::Revoke)).unwrap();
         assert_eq!(revoked.api_tokens().count(), 0);
         assert!(revoked.audit().any(|record| record.event == AuditEvent::ApiTokenRevoked(token)));
         verify_chain(revoked.audit()).unwrap();
@@ -272,7 +272,7 @@ mod tests {
 
     #[test]
     fn the_end_of_a_founders_certificate_is_that_of_its_new_one() {
-        for founder in [restored(ApiTokens::Keep), Founder::Recovered(NodeId(2))] {
+        for founder in [restored(ApiTokenHandling::Keep), FirstNode::Recovered(NodeId(2))] {
             let mut state = realm();
             apply(&mut state, 30, Action::CertifyNode { node: NodeId(2), until: Timestamp(20) });
             let node = begin(&mut state, 7, founder).unwrap();
@@ -289,7 +289,7 @@ mod tests {
     fn a_recovered_realm_has_the_survivor_with_its_id_and_key() {
         let mut state = realm();
         let wrapped = state.wrap(NodeId(2)).cloned();
-        assert_eq!(begin(&mut state, 2, Founder::Recovered(NodeId(2))), Ok(NodeId(2)));
+        assert_eq!(begin(&mut state, 2, FirstNode::Recovered(NodeId(2))), Ok(NodeId(2)));
         assert_eq!(alone(&state), [NodeId(2)]);
         assert_eq!(state.wrap(NodeId(2)).cloned(), wrapped);
         assert!(state.wrap(NodeId(1)).is_none());
@@ -302,7 +302,7 @@ mod tests {
         let mut state = realm();
         state.totals.latest = Timestamp(9_000_000);
         state.totals.forgotten_before = Timestamp(8_000_000);
-        begin(&mut state, 7, Founder::Recovered(NodeId(2))).unwrap();
+        begin(&mut state, 7, FirstNode::Recovered(NodeId(2))).unwrap();
         let request = RequestId::Internal(Uuid::from_u128(99));
         let sweep =
             Command { request, at: Timestamp(51), actor: Actor::Realm, detail: None, action: Action::Sweep };
@@ -311,18 +311,18 @@ mod tests {
 
     #[test]
     fn an_epoch_only_grows_and_begins_with_a_voter_of_the_realm() {
-        assert_eq!(begin(&mut realm(), 1, Founder::Recovered(NodeId(2))), Err(EpochError::NotHigher(1)));
+        assert_eq!(begin(&mut realm(), 1, FirstNode::Recovered(NodeId(2))), Err(EpochError::NotHigher(1)));
         assert_eq!(
-            begin(&mut realm(), 2, Founder::Recovered(NodeId(9))),
+            begin(&mut realm(), 2, FirstNode::Recovered(NodeId(9))),
             Err(EpochError::NoVoter(NodeId(9)))
         );
         let mut learner = realm();
-        apply(&mut learner, 30, Action::SetNodeRole(NodeId(2), Role::SiteLearner));
+        apply(&mut learner, 30, Action::SetNodeRole(NodeId(2), NodeRole::SiteLearner));
         assert_eq!(
-            begin(&mut learner, 2, Founder::Recovered(NodeId(2))),
+            begin(&mut learner, 2, FirstNode::Recovered(NodeId(2))),
             Err(EpochError::NoVoter(NodeId(2)))
         );
-        let nothing = begin(&mut State::default(), 2, Founder::Recovered(NodeId(1)));
+        let nothing = begin(&mut RealmState::default(), 2, FirstNode::Recovered(NodeId(1)));
         assert_eq!(nothing, Err(EpochError::NoRealm));
     }
 }

@@ -1,17 +1,17 @@
 //! Exchanges: begun once, ended once, and forgotten.
 
-use super::Change;
+use super::ApplyContext;
 use crate::authentication::exchange::{Exchange, ExchangeKind};
-use crate::planted::{self, Plant};
+use crate::planted::{self, PlantedBug};
 use crate::state::audit::AuditEvent;
-use crate::state::outcome::{Effect, Outcome, Rejection};
-use crate::state::{CellKey, State};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::{CellKey, RealmState};
 use crate::types::ids::{ExchangeId, KeyedHash};
 use crate::types::sealed::Sealed;
 use crate::types::time::Span;
 use uuid::Uuid;
 
-impl State {
+impl RealmState {
     #[must_use]
     pub fn exchange(&self, subject: KeyedHash, id: ExchangeId) -> Option<&Exchange> {
         self.exchanges.get(&(subject, id))
@@ -24,33 +24,38 @@ impl State {
     }
 }
 
-impl Change<'_> {
+impl ApplyContext<'_> {
     pub(super) fn begin_exchange(
         &mut self,
         subject: KeyedHash,
         id: ExchangeId,
         kind: ExchangeKind,
         life: Span,
-    ) -> Outcome {
-        if self.state.exchange(subject, id).is_some() && !planted::on(Plant::RepeatExchange) {
+    ) -> CommandOutcome {
+        if self.state.exchange(subject, id).is_some() && !planted::on(PlantedBug::RepeatExchange) {
             return Err(Rejection::TicketUsed);
         }
-        let mut life = life.min(Exchange::LONGEST);
+        let mut life = life.min(Exchange::MAX_LIFETIME);
         if matches!(kind, ExchangeKind::Message | ExchangeKind::MessageAfterProof) {
             if let Some(until) = Exchange::next_message(self.state.exchanges_of(subject), kind, self.at) {
                 return Err(Rejection::Locked { until });
             }
-            life = life.max(Exchange::WINDOW);
+            life = life.max(Exchange::RATE_WINDOW);
         }
         let exchange = Exchange { kind, begun: self.at, until: self.at.plus(life), result: None };
         self.state.exchanges.insert((subject, id), exchange);
         self.touch(CellKey::Exchange(subject, id));
         self.audit(AuditEvent::ExchangeBegun(kind), Some(subject));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    pub(super) fn end_exchange(&mut self, subject: KeyedHash, id: ExchangeId, result: Sealed) -> Outcome {
-        if result.0.as_bytes().len() > Exchange::LARGEST {
+    pub(super) fn end_exchange(
+        &mut self,
+        subject: KeyedHash,
+        id: ExchangeId,
+        result: Sealed,
+    ) -> CommandOutcome {
+        if result.0.as_bytes().len() > Exchange::MAX_RESULT_BYTES {
             return Err(Rejection::TooLarge);
         }
         let exchange = self.state.exchanges.get_mut(&(subject, id)).ok_or(Rejection::NotFound)?;
@@ -59,7 +64,7 @@ impl Change<'_> {
         }
         exchange.result = Some(result);
         self.touch(CellKey::Exchange(subject, id));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     pub(super) fn forget_exchanges(&mut self) {

@@ -1,17 +1,17 @@
 //! Records which directory owns each id.
 
-use super::Change;
+use super::ApplyContext;
 use crate::directory::DirectoryId;
 use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::id_owner::{IdOwner, OwnerRecord, SharedId};
-use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::types::feature_level::FeatureLevel;
 use std::sync::Arc;
 
-impl Change<'_> {
+impl ApplyContext<'_> {
     /// Skips the ids that have an owner, so that any leader can start again.
-    pub(super) fn record_id_owners(&mut self, record: OwnerRecord) -> Outcome {
+    pub(super) fn record_id_owners(&mut self, record: OwnerRecord) -> CommandOutcome {
         match record {
             OwnerRecord::Owned { directory, keys } if keys.len() <= OwnerRecord::MAX_IDS => {
                 for key in keys {
@@ -36,7 +36,7 @@ impl Change<'_> {
                 }
             }
         }
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     fn record_shared_id(&mut self, id: SharedId) {

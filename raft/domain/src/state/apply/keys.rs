@@ -1,10 +1,10 @@
 //! Node certificates and rotation of the realm's data key. Everything is sealed and wrapped before it gets here.
 
-use super::Change;
+use super::ApplyContext;
 use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::command::NewWraps;
-use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::realm_keys::{NextKey, OlderKey, RealmKeys, with_resealed};
 use crate::types::ids::{NodeId, Revision};
 use crate::types::sealed::Sealed;
@@ -12,13 +12,13 @@ use crate::types::time::Timestamp;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-impl Change<'_> {
-    pub(super) fn certify_node(&mut self, node: NodeId, until: Timestamp) -> Outcome {
+impl ApplyContext<'_> {
+    pub(super) fn certify_node(&mut self, node: NodeId, until: Timestamp) -> CommandOutcome {
         self.state.instances.get(&node).filter(|instance| instance.is_active()).ok_or(Rejection::NotFound)?;
         self.state.certificates.insert(node, until);
         self.touch(CellKey::Certificate(node));
         self.audit(AuditEvent::NodeCertified(node, until), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     fn keys(&self) -> Result<RealmKeys, Rejection> {
@@ -47,9 +47,9 @@ impl Change<'_> {
         Ok(())
     }
 
-    pub(super) fn begin_rotation(&mut self, new: NewWraps) -> Outcome {
+    pub(super) fn begin_rotation(&mut self, new: NewWraps) -> CommandOutcome {
         let keys = self.keys()?;
-        if keys.next.is_some() || keys.older.len() >= RealmKeys::MOST_OLDER {
+        if keys.next.is_some() || keys.older.len() >= RealmKeys::MAX_OLDER_KEYS {
             return Err(Rejection::KeysChanged);
         }
         let generation = keys.newest().checked_add(1).ok_or(Rejection::KeysChanged)?;
@@ -57,17 +57,17 @@ impl Change<'_> {
         let next = NextKey { generation, since: self.at, held_by: BTreeSet::new() };
         self.put_keys(RealmKeys { next: Some(next), due: false, ..keys });
         self.audit(AuditEvent::KeyRotationBegun(generation), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    pub(super) fn confirm_key(&mut self, node: NodeId, generation: u32) -> Outcome {
+    pub(super) fn confirm_key(&mut self, node: NodeId, generation: u32) -> CommandOutcome {
         let mut keys = self.keys()?;
         let holds = self.state.wraps.get(&node).is_some_and(|wrap| wrap.generation == generation);
         let next = keys.next.as_mut().filter(|next| holds && next.generation == generation);
         next.ok_or(Rejection::KeysChanged)?.held_by.insert(node);
         self.put_keys(keys);
         self.use_key_that_all_hold();
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     /// Seals under the next key from now on, once every holder that stays has confirmed it.
@@ -98,7 +98,7 @@ impl Change<'_> {
         self.use_key_that_all_hold();
     }
 
-    pub(super) fn reseal(&mut self, old: &Sealed, new: &Sealed) -> Outcome {
+    pub(super) fn reseal(&mut self, old: &Sealed, new: &Sealed) -> CommandOutcome {
         if new.generation() != Some(self.keys()?.sealing) {
             return Err(Rejection::KeysChanged);
         }
@@ -124,7 +124,7 @@ impl Change<'_> {
         }
         found |= self.reseal_mail(old, new);
         found |= self.reseal_offline_key(old, new);
-        if found { Ok(Effect::Done) } else { Err(Rejection::NotFound) }
+        if found { Ok(CommandEffect::Done) } else { Err(Rejection::NotFound) }
     }
 
     fn reseal_revision(&mut self, revision: Revision, old: &Sealed, new: &Sealed) -> bool {
@@ -144,7 +144,7 @@ impl Change<'_> {
         true
     }
 
-    pub(super) fn retire_key(&mut self, generation: u32, wraps: NewWraps) -> Outcome {
+    pub(super) fn retire_key(&mut self, generation: u32, wraps: NewWraps) -> CommandOutcome {
         let mut keys = self.keys()?;
         let place = keys.older.iter().position(|older| older.generation == generation);
         let place = place.ok_or(Rejection::NotFound)?;
@@ -154,12 +154,12 @@ impl Change<'_> {
         let older = keys.older.remove(place);
         let uses = self.state.uses_of_keys().get(&generation).copied().unwrap_or_default();
         let values = uses.to_reseal.saturating_add(uses.audit);
-        if values > 0 || self.at < older.until.plus(RealmKeys::KEEP) {
+        if values > 0 || self.at < older.until.plus(RealmKeys::MIN_RETENTION) {
             return Err(Rejection::KeyInUse { values });
         }
         self.put_wraps(&keys, wraps, keys.newest())?;
         self.put_keys(keys);
         self.audit(AuditEvent::KeyRetired(generation), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 }

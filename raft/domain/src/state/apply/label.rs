@@ -1,13 +1,13 @@
 //! Labels.
 
-use super::Change;
+use super::ApplyContext;
 use crate::state::audit::AuditEvent;
 use crate::state::label::{Label, LabelCondition, LabelKey};
-use crate::state::outcome::{Effect, Outcome, Rejection};
-use crate::state::{CellKey, State};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::{CellKey, RealmState};
 use crate::types::blob::Blob;
 
-impl State {
+impl RealmState {
     /// Bytes that all labels take.
     #[must_use]
     pub fn label_bytes(&self) -> usize {
@@ -29,9 +29,14 @@ impl State {
     }
 }
 
-impl Change<'_> {
-    pub(super) fn put_label(&mut self, key: LabelKey, value: Blob, condition: LabelCondition) -> Outcome {
-        if value.as_bytes().len() > Label::MAX {
+impl ApplyContext<'_> {
+    pub(super) fn put_label(
+        &mut self,
+        key: LabelKey,
+        value: Blob,
+        condition: LabelCondition,
+    ) -> CommandOutcome {
+        if value.as_bytes().len() > Label::MAX_VALUE_BYTES {
             return Err(Rejection::TooLarge);
         }
         self.check(&key, condition)?;
@@ -40,10 +45,10 @@ impl Change<'_> {
         self.state.keep_label(key.clone(), Label { revision, value });
         self.touch(CellKey::Label(key.clone()));
         self.audit(AuditEvent::LabelWritten(key, revision), None);
-        Ok(Effect::Label(revision))
+        Ok(CommandEffect::Label(revision))
     }
 
-    pub(super) fn remove_label(&mut self, key: LabelKey, condition: LabelCondition) -> Outcome {
+    pub(super) fn remove_label(&mut self, key: LabelKey, condition: LabelCondition) -> CommandOutcome {
         self.check(&key, condition)?;
         if !self.state.drop_label(&key) {
             return Err(Rejection::NotFound);
@@ -53,7 +58,7 @@ impl Change<'_> {
         self.state.totals.label_revision = revision;
         self.touch(CellKey::Label(key.clone()));
         self.audit(AuditEvent::LabelRemoved(key), None);
-        Ok(Effect::Label(revision))
+        Ok(CommandEffect::Label(revision))
     }
 
     fn check(&self, key: &LabelKey, condition: LabelCondition) -> Result<(), Rejection> {

@@ -1,15 +1,20 @@
 //! Raises the feature level.
 
-use super::Change;
+use super::ApplyContext;
 use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
-use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::NodeId;
 use std::collections::BTreeSet;
 
-impl Change<'_> {
-    pub(super) fn raise_level(&mut self, from: FeatureLevel, to: FeatureLevel, asked: &[NodeId]) -> Outcome {
+impl ApplyContext<'_> {
+    pub(super) fn raise_level(
+        &mut self,
+        from: FeatureLevel,
+        to: FeatureLevel,
+        asked: &[NodeId],
+    ) -> CommandOutcome {
         let level = self.state.level;
         let asked = asked.iter().copied().collect::<BTreeSet<_>>();
         let all_asked =
@@ -24,6 +29,6 @@ impl Change<'_> {
         }
         self.record_directories();
         self.audit(AuditEvent::LevelRaised(to), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 }

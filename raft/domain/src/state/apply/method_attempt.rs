@@ -1,33 +1,33 @@
 //! Attempts that name their method and browser: which counters they go to, streaks of failures, and known browsers.
 
-use super::Change;
-use crate::authentication::lockout::{AttemptTarget, AttemptVerdict, Counter, LockoutSettings};
+use super::ApplyContext;
+use crate::authentication::lockout::{AttemptCounter, AttemptTarget, AttemptVerdict, LockoutSettings};
 use crate::authentication::method_attempt::{
-    AttemptPlace, FailureStreak, GuessableMethod, KnownBrowser, MethodAttempt, StreakKey,
+    AttemptOrigin, FailureStreak, GuessableMethod, KnownBrowser, MethodAttempt, StreakKey,
 };
 use crate::state::audit::AuditEvent;
-use crate::state::outcome::{Effect, Outcome, Rejection};
-use crate::state::{CellKey, State};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::{CellKey, RealmState};
 use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
 use std::collections::BTreeSet;
 
 /// From this limit on, unknown browsers leave one password to the known ones.
-const RESERVE_FROM: u32 = 3;
+const RESERVE_THRESHOLD: u32 = 3;
 
 /// What counting an attempt changes.
-struct Tally {
-    counters: Vec<(AttemptTarget, Counter)>,
+struct AttemptUpdate {
+    counters: Vec<(AttemptTarget, AttemptCounter)>,
     streak: Option<(StreakKey, FailureStreak)>,
     known_browser: Option<KeyedHash>,
     remaining: u32,
 }
 
-impl Tally {
+impl AttemptUpdate {
     fn count(
         &mut self,
         target: AttemptTarget,
-        mut counter: Counter,
+        mut counter: AttemptCounter,
         attempt: &MethodAttempt,
         at: Timestamp,
         settings: &LockoutSettings,
@@ -43,14 +43,14 @@ impl Tally {
 
 fn streak_key(attempt: &MethodAttempt) -> Option<StreakKey> {
     let method = attempt.method.filter(|method| GuessableMethod::ALL.contains(method))?;
-    (attempt.place != AttemptPlace::Call).then_some(StreakKey {
+    (attempt.place != AttemptOrigin::Call).then_some(StreakKey {
         subject: attempt.subject,
         place: attempt.place,
         method,
     })
 }
 
-impl State {
+impl RealmState {
     /// Why an attempt would not be counted at this time.
     #[must_use]
     pub fn refusal_of(&self, attempt: &MethodAttempt, at: Timestamp) -> Option<Rejection> {
@@ -61,7 +61,7 @@ impl State {
     pub fn methods_off(
         &self,
         subject: KeyedHash,
-        place: AttemptPlace,
+        place: AttemptOrigin,
         max: u32,
     ) -> impl Iterator<Item = GuessableMethod> {
         GuessableMethod::ALL.into_iter().filter(move |&method| {
@@ -80,13 +80,14 @@ impl State {
         .then_some(id)
     }
 
-    fn tally(&self, attempt: &MethodAttempt, at: Timestamp) -> Result<Tally, Rejection> {
+    fn tally(&self, attempt: &MethodAttempt, at: Timestamp) -> Result<AttemptUpdate, Rejection> {
         let config = self.config.as_ref().ok_or(Rejection::NoRealm)?;
         let policy = attempt.policy.map(|id| config.policy(id).ok_or(Rejection::NotFound)).transpose()?;
         let lockout = policy.map_or(LockoutSettings::DEFAULT, |policy| policy.lockout);
         let rules = config.guess_rules(attempt.place, attempt.policy);
         let known_browser = self.known_browser(attempt, at).filter(|_| rules.are_on());
-        let mut tally = Tally { counters: Vec::new(), streak: None, known_browser, remaining: u32::MAX };
+        let mut tally =
+            AttemptUpdate { counters: Vec::new(), streak: None, known_browser, remaining: u32::MAX };
         let present = |target: AttemptTarget| self.counters.get(&target).cloned().unwrap_or_default();
 
         if let Some((key, max)) =
@@ -111,7 +112,7 @@ impl State {
             let target = AttemptTarget::Password(attempt.subject);
             let mut counter = present(target);
             let has_reserve =
-                limit.threshold >= RESERVE_FROM && rules.separate_counters && known_browser.is_none();
+                limit.threshold >= RESERVE_THRESHOLD && rules.separate_counters && known_browser.is_none();
             let limit =
                 LockoutSettings { threshold: limit.threshold.saturating_sub(has_reserve.into()), ..limit };
             counter.judge_by(&limit);
@@ -131,15 +132,16 @@ impl State {
     }
 }
 
-impl Change<'_> {
-    pub(super) fn count_method_attempt(&mut self, attempt: &MethodAttempt) -> Outcome {
-        let Tally { counters, streak, known_browser, remaining } = self.state.tally(attempt, self.at)?;
+impl ApplyContext<'_> {
+    pub(super) fn count_method_attempt(&mut self, attempt: &MethodAttempt) -> CommandOutcome {
+        let AttemptUpdate { counters, streak, known_browser, remaining } =
+            self.state.tally(attempt, self.at)?;
         for (target, counter) in counters {
             self.state.counters.insert(target, counter);
             self.touch(CellKey::Counter(target));
         }
         if let Some((key, streak)) = streak {
-            if self.state.streaks.len() >= FailureStreak::MAX_KEPT
+            if self.state.streaks.len() >= FailureStreak::MAX_STORED
                 && !self.state.streaks.contains_key(&key)
                 && let Some(&(_, shortest)) = self.state.streaks_by_length.get_min()
             {
@@ -152,10 +154,10 @@ impl Change<'_> {
             browser.failures = browser.failures.saturating_add(1);
         }
         self.audit(AuditEvent::AttemptCounted { remaining }, Some(attempt.counter));
-        Ok(Effect::Attempt(AttemptVerdict::Counted { remaining }))
+        Ok(CommandEffect::Attempt(AttemptVerdict::Counted { remaining }))
     }
 
-    pub(super) fn decide_method_attempt(&mut self, attempt: &MethodAttempt, right: bool) -> Outcome {
+    pub(super) fn decide_method_attempt(&mut self, attempt: &MethodAttempt, right: bool) -> CommandOutcome {
         let MethodAttempt { id, subject, counter, .. } = *attempt;
         // The rules or the browser's state may have changed since the attempt was counted.
         let in_browser = attempt
@@ -174,7 +176,7 @@ impl Change<'_> {
             self.note_success(attempt);
         }
         self.audit_decision(right, Some(counter));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     fn note_success(&mut self, attempt: &MethodAttempt) {
@@ -212,7 +214,7 @@ impl Change<'_> {
             methods.extend(former.methods);
             failures = former.failures;
         }
-        browsers.insert(0, KnownBrowser { id, methods, failures, until: at.plus(KnownBrowser::LIFE) });
+        browsers.insert(0, KnownBrowser { id, methods, failures, until: at.plus(KnownBrowser::LIFETIME) });
         browsers.truncate(KnownBrowser::MAX_PER_USER);
         self.touch(CellKey::KnownBrowsers(subject));
     }
@@ -225,7 +227,7 @@ impl Change<'_> {
 
     /// Turns all methods of a user on again.
     pub(super) fn end_streaks(&mut self, subject: KeyedHash) {
-        for place in [AttemptPlace::SelfService, AttemptPlace::SignIn] {
+        for place in [AttemptOrigin::SelfService, AttemptOrigin::SignIn] {
             for method in GuessableMethod::ALL {
                 self.end_streak(StreakKey { subject, place, method });
             }

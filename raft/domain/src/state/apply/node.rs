@@ -1,17 +1,17 @@
 //! Creates the realm, and admits, changes and removes its nodes.
 
-use super::Change;
+use super::ApplyContext;
 use crate::state::audit::AuditEvent;
 use crate::state::command::{AdmitNode, CreateRealm, NewNode};
-use crate::state::instance::{Instance, InstanceStatus, Role};
-use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::state::instance::{Instance, InstanceStatus, NodeRole};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::realm_keys::RealmKeys;
 use crate::state::{CellKey, Realm};
 use crate::types::address::{HostPort, SiteUrl};
 use crate::types::ids::NodeId;
 
-impl Change<'_> {
-    pub(super) fn create_realm(&mut self, new: CreateRealm) -> Outcome {
+impl ApplyContext<'_> {
+    pub(super) fn create_realm(&mut self, new: CreateRealm) -> CommandOutcome {
         if self.state.realm.is_some() {
             return Err(Rejection::RealmExists);
         }
@@ -31,13 +31,13 @@ impl Change<'_> {
         self.touch(CellKey::Keys);
         self.put_in_force(new.config);
         self.audit(AuditEvent::RealmCreated, None);
-        let id = self.register(new.first, Role::Voter);
+        let id = self.register(new.first, NodeRole::Voter);
         self.state.wraps.insert(id, new.wrap);
         self.touch(CellKey::Wrap(id));
-        Ok(Effect::Admitted(id))
+        Ok(CommandEffect::Admitted(id))
     }
 
-    pub(super) fn admit_node(&mut self, admit: AdmitNode) -> Outcome {
+    pub(super) fn admit_node(&mut self, admit: AdmitNode) -> CommandOutcome {
         let token = self.state.join_tokens.get(&admit.token).ok_or(Rejection::TokenInvalid)?;
         let fresh =
             token.used_by.is_none() && self.at < token.expires_at && token.secret.matches(&admit.secret);
@@ -58,10 +58,10 @@ impl Change<'_> {
             self.state.wraps.insert(id, wrap);
             self.touch(CellKey::Wrap(id));
         }
-        Ok(Effect::Admitted(id))
+        Ok(CommandEffect::Admitted(id))
     }
 
-    pub(super) fn register(&mut self, node: NewNode, role: Role) -> NodeId {
+    pub(super) fn register(&mut self, node: NewNode, role: NodeRole) -> NodeId {
         let id = NodeId(self.state.totals.last_node.saturating_add(1));
         self.state.totals.last_node = id.0;
         let instance = Instance {
@@ -80,23 +80,23 @@ impl Change<'_> {
         id
     }
 
-    pub(super) fn set_node_role(&mut self, id: NodeId, role: Role) -> Outcome {
+    pub(super) fn set_node_role(&mut self, id: NodeId, role: NodeRole) -> CommandOutcome {
         let instance = self.state.instances.get_mut(&id).filter(|instance| instance.is_active());
         instance.ok_or(Rejection::NotFound)?.role = role;
         self.touch(CellKey::Instance(id));
         self.audit(AuditEvent::NodeRoleChanged(id, role), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    pub(super) fn move_node(&mut self, id: NodeId, cluster_address: HostPort) -> Outcome {
+    pub(super) fn move_node(&mut self, id: NodeId, cluster_address: HostPort) -> CommandOutcome {
         let instance = self.state.instances.get_mut(&id).filter(|instance| instance.is_active());
         instance.ok_or(Rejection::NotFound)?.cluster_address = cluster_address.into();
         self.touch(CellKey::Instance(id));
         self.audit(AuditEvent::NodeMoved(id), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    pub(super) fn set_site_url(&mut self, id: NodeId, seen: &str, url: SiteUrl) -> Outcome {
+    pub(super) fn set_site_url(&mut self, id: NodeId, seen: &str, url: SiteUrl) -> CommandOutcome {
         let instance = self.state.instances.get_mut(&id).filter(|instance| instance.is_active());
         let instance = instance.ok_or(Rejection::NotFound)?;
         if instance.site_url != seen {
@@ -105,19 +105,19 @@ impl Change<'_> {
         instance.site_url = url.into();
         self.touch(CellKey::Instance(id));
         self.audit(AuditEvent::SiteUrlChanged(id), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    pub(super) fn begin_removal(&mut self, id: NodeId) -> Outcome {
+    pub(super) fn begin_removal(&mut self, id: NodeId) -> CommandOutcome {
         let at = self.at;
         let instance = self.state.instances.get_mut(&id).filter(|instance| instance.is_active());
         instance.ok_or(Rejection::NotFound)?.standing = InstanceStatus::Leaving(at);
         self.touch(CellKey::Instance(id));
         self.audit(AuditEvent::NodeLeaving(id), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    pub(super) fn remove_node(&mut self, id: NodeId) -> Outcome {
+    pub(super) fn remove_node(&mut self, id: NodeId) -> CommandOutcome {
         let at = self.at;
         let instance = self.state.instances.get_mut(&id).filter(|instance| !instance.is_removed());
         instance.ok_or(Rejection::NotFound)?.standing = InstanceStatus::Removed(at);
@@ -128,6 +128,6 @@ impl Change<'_> {
         }
         self.forget_replacements_of(id);
         self.audit(AuditEvent::NodeRemoved(id), None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 }

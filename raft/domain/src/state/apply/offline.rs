@@ -1,19 +1,19 @@
 //! Offline reset: the realm's keys, revoked computers, and the one answer to each challenge.
 
-use super::Change;
-use crate::planted::{self, Plant};
+use super::ApplyContext;
+use crate::planted::{self, PlantedBug};
 use crate::state::CellKey;
 use crate::state::audit::AuditEvent;
 use crate::state::offline::{
-    CHALLENGE_LIFE, ChallengeRef, KeptResponse, OfflineChange, OfflineKey, Unanswerable,
+    CHALLENGE_LIFETIME, ChallengeRef, ChallengeRefusal, OfflineChange, OfflineKey, StoredResponse,
 };
-use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::types::ids::KeyedHash;
 use crate::types::sealed::Sealed;
 use passquorum_offline::keys::PublicKey;
 
-impl Change<'_> {
-    pub(super) fn offline(&mut self, change: OfflineChange) -> Outcome {
+impl ApplyContext<'_> {
+    pub(super) fn offline(&mut self, change: OfflineChange) -> CommandOutcome {
         match change {
             OfflineChange::AddKey { after, public, secret } => self.add_offline_key(after, public, secret)?,
             OfflineChange::RetireKey(public) => self.retire_offline_key(public)?,
@@ -32,7 +32,7 @@ impl Change<'_> {
                 self.audit(AuditEvent::ChallengeAnswered, Some(subject));
             }
         }
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     fn add_offline_key(
@@ -83,13 +83,13 @@ impl Change<'_> {
     ) -> Result<(), Rejection> {
         let offline = &mut self.state.offline;
         match offline.obstacle(&challenge, self.at) {
-            Some(Unanswerable::Answered) => return Err(Rejection::TicketUsed),
+            Some(ChallengeRefusal::AlreadyUsed) => return Err(Rejection::TicketUsed),
             Some(_) => return Err(Rejection::KeysChanged),
             None => {}
         }
-        let until = self.at.plus(CHALLENGE_LIFE);
-        offline.responses.insert(run, KeptResponse { challenge: challenge.hash, response, until });
-        if !planted::on(Plant::AnswerAgain) {
+        let until = self.at.plus(CHALLENGE_LIFETIME);
+        offline.responses.insert(run, StoredResponse { challenge: challenge.hash, response, until });
+        if !planted::on(PlantedBug::AnswerAgain) {
             offline.answered.insert(challenge.hash, challenge.key);
         }
         self.touch(CellKey::OfflineResponse(run));
@@ -116,7 +116,7 @@ impl Change<'_> {
     /// The lost cluster may have answered challenges that this state does not know.
     pub(super) fn close_offline_reset(&mut self) {
         if let Some(keys) = &mut self.state.offline.keys {
-            keys.closed_until = self.at.plus(CHALLENGE_LIFE);
+            keys.closed_until = self.at.plus(CHALLENGE_LIFETIME);
             keys.is_restored = true;
         }
     }

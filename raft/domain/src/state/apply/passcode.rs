@@ -1,17 +1,17 @@
 //! Passcodes: assigned by the helpdesk, and used once or withdrawn.
 
-use super::Change;
-use crate::authentication::mail_code::SealedMail;
+use super::ApplyContext;
+use crate::authentication::email_code::SealedEmail;
 use crate::authentication::passcode::{NewLink, Passcode};
 use crate::authentication::revocation::PasswordDate;
-use crate::planted::{self, Plant};
+use crate::planted::{self, PlantedBug};
 use crate::state::audit::AuditEvent;
-use crate::state::outcome::{Effect, Outcome, Rejection};
-use crate::state::{CellKey, State};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::{CellKey, RealmState};
 use crate::types::ids::KeyedHash;
 use crate::types::time::{Span, Timestamp};
 
-impl State {
+impl RealmState {
     /// The passcode that a user can still use.
     #[must_use]
     pub fn passcode(&self, subject: KeyedHash, at: Timestamp) -> Option<&Passcode> {
@@ -19,7 +19,7 @@ impl State {
     }
 }
 
-impl Change<'_> {
+impl ApplyContext<'_> {
     /// Assigns a passcode, which replaces any earlier one of the user.
     pub(super) fn assign_passcode(
         &mut self,
@@ -27,20 +27,20 @@ impl Change<'_> {
         secret: KeyedHash,
         life: Span,
         password: Option<PasswordDate>,
-    ) -> Outcome {
-        let until = self.at.plus(life.min(Passcode::MOST_LIFE));
+    ) -> CommandOutcome {
+        let until = self.at.plus(life.min(Passcode::MAX_LIFETIME));
         self.state.passcodes.insert(subject, Passcode { secret, until, password, link: None });
         self.touch(CellKey::Passcode(subject));
         self.audit(AuditEvent::PasscodeAssigned { until }, Some(subject));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     /// Stores a link in place of any passcode or earlier link, and queues its mail.
     pub(super) fn issue_link(
         &mut self,
         NewLink { subject, secret, terms, until, password, mail }: NewLink,
-    ) -> Outcome {
-        if let Some(SealedMail { id, content }) = mail {
+    ) -> CommandOutcome {
+        if let Some(SealedEmail { id, content }) = mail {
             self.queue_mail(id, Some(subject), content, until)?;
         }
         self.state
@@ -48,23 +48,23 @@ impl Change<'_> {
             .insert(subject, Passcode { secret, until, password: Some(password), link: Some(terms) });
         self.touch(CellKey::Passcode(subject));
         self.audit(AuditEvent::FirstPasswordLinkSent { from: terms.from, until }, Some(subject));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     /// Spends the passcode if `secret` matches. A wrong guess leaves it valid, since the attempt was already counted.
-    pub(super) fn spend_passcode(&mut self, subject: KeyedHash, secret: KeyedHash) -> Outcome {
+    pub(super) fn spend_passcode(&mut self, subject: KeyedHash, secret: KeyedHash) -> CommandOutcome {
         let held = self.state.passcodes.get(&subject).filter(|passcode| passcode.is(&secret, self.at));
         let event = match held.ok_or(Rejection::TokenInvalid)?.link {
             Some(_) => AuditEvent::FirstPasswordLinkUsed,
             None => AuditEvent::PasscodeSpent,
         };
-        if !planted::on(Plant::ReusePasscode) {
+        if !planted::on(PlantedBug::ReusePasscode) {
             self.state.passcodes.remove(&subject);
         }
         self.touch(CellKey::Passcode(subject));
         self.end_streaks(subject);
         self.audit(event, Some(subject));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     pub(super) fn withdraw_passcode(&mut self, subject: KeyedHash) {

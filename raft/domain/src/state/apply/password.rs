@@ -1,19 +1,19 @@
 //! What the state keeps for password policies: the users' earlier passwords, and the status of the domain controllers.
 
-use super::Change;
+use super::ApplyContext;
 use crate::authentication::password_record::{LongPassword, PasswordRecord};
 use crate::state::audit::AuditEvent;
 use crate::state::controllers::DomainStatus;
-use crate::state::outcome::{Effect, Outcome};
-use crate::state::{CellKey, State};
+use crate::state::outcome::{CommandEffect, CommandOutcome};
+use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::{ConnectionId, KeyedHash};
 use std::sync::Arc;
 
 /// The most users whose earlier passwords one sweep removes. Other commands wait meanwhile.
-const FORGET_IN_SWEEP: usize = 10_000;
+const MAX_EVICTIONS_PER_SWEEP: usize = 10_000;
 
-impl State {
+impl RealmState {
     #[must_use]
     pub fn password_record(&self, subject: KeyedHash) -> Option<&PasswordRecord> {
         self.password_records.get(&subject).map(Arc::as_ref)
@@ -31,7 +31,7 @@ impl State {
     }
 }
 
-impl Change<'_> {
+impl ApplyContext<'_> {
     /// Puts these passwords before the remembered ones, and keeps the first `keep` different ones.
     pub(super) fn remember_passwords(
         &mut self,
@@ -39,7 +39,7 @@ impl Change<'_> {
         newest: Vec<KeyedHash>,
         keep: u32,
         long: Option<LongPassword>,
-    ) -> Outcome {
+    ) -> CommandOutcome {
         let earlier = self.state.password_records.remove(&subject).unwrap_or_default();
         let mut latest = Vec::new();
         for password in newest.into_iter().chain(earlier.latest.iter().copied()) {
@@ -53,7 +53,7 @@ impl Change<'_> {
             self.state.password_records.insert(subject, Arc::new(PasswordRecord { latest, long }));
         }
         self.touch(CellKey::PasswordRecord(subject));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     pub(super) fn forget_passwords(&mut self) {
@@ -61,7 +61,8 @@ impl Change<'_> {
             return;
         }
         // The release before removes all at once.
-        let most = if self.state.level >= FeatureLevel::EIGHTH { FORGET_IN_SWEEP } else { usize::MAX };
+        let most =
+            if self.state.level >= FeatureLevel::EIGHTH { MAX_EVICTIONS_PER_SWEEP } else { usize::MAX };
         for subject in self.state.password_records.keys().take(most).copied().collect::<Vec<_>>() {
             self.state.password_records.remove(&subject);
             self.touch(CellKey::PasswordRecord(subject));
@@ -72,11 +73,11 @@ impl Change<'_> {
         &mut self,
         connection: ConnectionId,
         status: Option<DomainStatus>,
-    ) -> Outcome {
+    ) -> CommandOutcome {
         let before =
             self.state.controllers.remove(&connection).map(|status| status.controllers).unwrap_or_default();
         self.touch(CellKey::Controllers(connection));
-        let Some(status) = status else { return Ok(Effect::Done) };
+        let Some(status) = status else { return Ok(CommandEffect::Done) };
         for now in &status.controllers {
             if !before.iter().any(|one| one.name == now.name && one.enforcement == now.enforcement) {
                 let controller = now.name.clone();
@@ -85,6 +86,6 @@ impl Change<'_> {
             }
         }
         self.state.controllers.insert(connection, status);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 }

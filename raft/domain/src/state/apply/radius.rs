@@ -1,12 +1,12 @@
 //! RADIUS servers that fail open: they accept a user who does not exist.
 
-use super::Change;
+use super::ApplyContext;
 use crate::state::audit::AuditEvent;
-use crate::state::outcome::{Effect, Outcome, Rejection};
-use crate::state::{CellKey, State};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::{CellKey, RealmState};
 use crate::types::address::HostPort;
 
-impl State {
+impl RealmState {
     /// The configured RADIUS servers that have accepted a decoy, and rejected none since.
     pub fn failing_open(&self) -> impl Iterator<Item = &HostPort> {
         self.radius_servers().filter(|address| self.failing_open.contains_key(*address))
@@ -18,13 +18,13 @@ impl State {
     }
 }
 
-impl Change<'_> {
-    pub(super) fn note_radius_server(&mut self, address: HostPort, fails_open: bool) -> Outcome {
+impl ApplyContext<'_> {
+    pub(super) fn note_radius_server(&mut self, address: HostPort, fails_open: bool) -> CommandOutcome {
         if !self.state.radius_servers().any(|configured| *configured == address) {
             return Err(Rejection::NotFound);
         }
         if self.state.failing_open.contains_key(&address) == fails_open {
-            return Ok(Effect::Done);
+            return Ok(CommandEffect::Done);
         }
         if fails_open {
             self.state.failing_open.insert(address.clone(), self.at);
@@ -33,6 +33,6 @@ impl Change<'_> {
         }
         self.touch(CellKey::FailingOpen(address.clone()));
         self.audit(AuditEvent::RadiusServerChanged { address, fails_open }, None);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 }

@@ -1,14 +1,14 @@
 //! Revocations: a new password, a removed credential or a bulk task ends what a user has proved so far.
 
-use super::Change;
+use super::ApplyContext;
 use crate::authentication::revocation::Revocation;
 use crate::authentication::session::SessionId;
-use crate::planted::{self, Plant};
-use crate::state::{CellKey, State};
+use crate::planted::{self, PlantedBug};
+use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 
-impl State {
+impl RealmState {
     /// The last revocation of a user. Without one it ends nothing.
     #[must_use]
     pub fn revocation(&self, subject: KeyedHash) -> Revocation {
@@ -16,10 +16,10 @@ impl State {
     }
 }
 
-impl Change<'_> {
+impl ApplyContext<'_> {
     /// Does nothing below feature level 8, where older programs apply the same commands.
     pub(super) fn revoke_proofs(&mut self, subject: KeyedHash, by: Option<SessionId>) {
-        if self.state.level < FeatureLevel::EIGHTH || planted::on(Plant::KeepRevokedProofs) {
+        if self.state.level < FeatureLevel::EIGHTH || planted::on(PlantedBug::KeepRevokedProofs) {
             return;
         }
         let next = self.state.revocation(subject).followed(self.at, by);

@@ -1,14 +1,14 @@
 //! Sessions that have ended, and stored cookies.
 
-use super::Change;
+use super::ApplyContext;
 use crate::authentication::session::{CookieId, SessionId, StoredCookie};
 use crate::state::audit::{AuditEvent, Site};
-use crate::state::outcome::{Effect, Outcome, Rejection};
-use crate::state::{CellKey, State};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::{CellKey, RealmState};
 use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
 
-impl State {
+impl RealmState {
     /// Whether a session was ended early.
     #[must_use]
     pub fn has_ended(&self, session: SessionId) -> bool {
@@ -21,37 +21,37 @@ impl State {
     }
 }
 
-impl Change<'_> {
+impl ApplyContext<'_> {
     pub(super) fn end_session(
         &mut self,
         session: SessionId,
         site: Site,
         subject: Option<KeyedHash>,
         until: Timestamp,
-    ) -> Outcome {
+    ) -> CommandOutcome {
         if self.state.ended.contains_key(&session) {
-            return Ok(Effect::Done);
+            return Ok(CommandEffect::Done);
         }
         self.remember_end(session, until);
         self.audit(AuditEvent::SessionEnded(site), subject);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     pub(super) fn remember_end(&mut self, session: SessionId, until: Timestamp) {
-        self.state.ended.insert(session, until.min(self.at.plus(SessionId::LONGEST)));
+        self.state.ended.insert(session, until.min(self.at.plus(SessionId::MAX_LIFETIME)));
         self.touch(CellKey::EndedSession(session));
     }
 
-    pub(super) fn store_cookie(&mut self, id: CookieId, cookie: StoredCookie) -> Outcome {
+    pub(super) fn store_cookie(&mut self, id: CookieId, cookie: StoredCookie) -> CommandOutcome {
         if cookie.content.0.as_bytes().len() > StoredCookie::MAX_SIZE
             || self.state.cookies.len() >= StoredCookie::MAX_COUNT
         {
             return Err(Rejection::TooLarge);
         }
-        let until = cookie.until.min(self.at.plus(SessionId::LONGEST));
+        let until = cookie.until.min(self.at.plus(SessionId::MAX_LIFETIME));
         self.state.cookies.insert(id, StoredCookie { until, ..cookie });
         self.touch(CellKey::Cookie(id));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     pub(super) fn forget_cookies(&mut self) {

@@ -1,13 +1,13 @@
 //! Tickets: opened before the directory is asked, closed after, never opened twice.
 
-use super::Change;
+use super::ApplyContext;
 use crate::authentication::lockout::AttemptTarget;
-use crate::planted::{self, Plant};
+use crate::planted::{self, PlantedBug};
 use crate::state::audit::{Actor, AuditEvent};
 use crate::state::command::Action;
-use crate::state::outcome::{Effect, Outcome, Rejection};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
 use crate::state::ticket::{Ticket, TicketKind, TicketResult, TicketState};
-use crate::state::{CellKey, State};
+use crate::state::{CellKey, RealmState};
 use crate::types::ids::{KeyedHash, NodeId, TicketId};
 use crate::types::time::{Span, Timestamp};
 use uuid::Uuid;
@@ -17,10 +17,10 @@ fn is_overdue(ticket: &Ticket, at: Timestamp) -> bool {
 }
 
 fn is_past(ticket: &Ticket, at: Timestamp) -> bool {
-    matches!(&ticket.state, TicketState::Closed { at: closed, .. } if at.since(*closed) > Ticket::KEEP_CLOSED)
+    matches!(&ticket.state, TicketState::Closed { at: closed, .. } if at.since(*closed) > Ticket::CLOSED_RETENTION)
 }
 
-impl State {
+impl RealmState {
     /// Stores a ticket, and indexes it while it is open.
     pub(crate) fn keep_ticket(&mut self, id: TicketId, ticket: Ticket) {
         if ticket.state == TicketState::Open {
@@ -59,7 +59,7 @@ impl State {
     }
 }
 
-impl Change<'_> {
+impl ApplyContext<'_> {
     pub(super) fn open_ticket(
         &mut self,
         id: TicketId,
@@ -67,7 +67,7 @@ impl Change<'_> {
         kind: TicketKind,
         node: NodeId,
         life: Span,
-    ) -> Outcome {
+    ) -> CommandOutcome {
         // An attacker who guesses a user's answers must not keep the helpdesk from helping that user, nor the realm from
         // ending an old password.
         let ends_old_password = self.actor == Actor::Realm && kind == TicketKind::MustChange;
@@ -80,7 +80,7 @@ impl Change<'_> {
         let at = self.at;
         let other_under_way =
             self.state.open_tickets_of(subject).any(|other| other.is_live(at) && other.kind.excludes(kind));
-        let used = self.state.tickets.contains_key(&id) && !planted::on(Plant::ReplayTicket);
+        let used = self.state.tickets.contains_key(&id) && !planted::on(PlantedBug::ReplayTicket);
         if used || other_under_way {
             return Err(Rejection::TicketUsed);
         }
@@ -90,16 +90,16 @@ impl Change<'_> {
             kind,
             node,
             opened_at: at,
-            expires_at: at.plus(life.min(Action::MAX_TICKET_LIFE)),
+            expires_at: at.plus(life.min(Action::MAX_TICKET_LIFETIME)),
             state: TicketState::Open,
         };
         self.state.keep_ticket(id, ticket);
         self.touch(CellKey::Ticket(id));
         self.audit(AuditEvent::TicketOpened(id, kind), Some(subject));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    pub(super) fn close_ticket(&mut self, id: TicketId, result: TicketResult) -> Outcome {
+    pub(super) fn close_ticket(&mut self, id: TicketId, result: TicketResult) -> CommandOutcome {
         let at = self.at;
         let ticket = self.state.tickets.get(&id).ok_or(Rejection::NotFound)?;
         // A sweep may have closed the ticket as unknown before the result arrived. Only that result can be replaced.
@@ -115,10 +115,10 @@ impl Change<'_> {
         self.state.keep_ticket(id, closed);
         self.touch(CellKey::Ticket(id));
         self.audit(AuditEvent::TicketClosed(id, result), Some(subject));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    pub(super) fn sweep(&mut self) -> Outcome {
+    pub(super) fn sweep(&mut self) -> CommandOutcome {
         let at = self.at;
         let overdue: Vec<TicketId> = self
             .state
@@ -168,6 +168,6 @@ impl Change<'_> {
         self.forget_responses();
         self.forget_bulk_tasks();
         self.sweep_outbox()?;
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 }

@@ -1,16 +1,16 @@
 //! What the realm remembers to protect a user: that an issuer claimed a role for them, and that they once had a factor.
 
-use super::Change;
+use super::ApplyContext;
 use crate::policy::scope::RoleScope;
 use crate::state::audit::AuditEvent;
 use crate::state::claimed_staff::ClaimedStaff;
-use crate::state::outcome::{Effect, Outcome, Rejection};
-use crate::state::{CellKey, State};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::{CellKey, RealmState};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::KeyedHash;
 use crate::types::time::Timestamp;
 
-impl State {
+impl RealmState {
     /// The groups that an issuer has claimed for a user at a recent sign-in.
     #[must_use]
     pub fn claimed_groups(&self, subject: KeyedHash, now: Timestamp) -> &[RoleScope] {
@@ -30,22 +30,26 @@ impl State {
     }
 }
 
-impl Change<'_> {
-    pub(super) fn remember_claimed_staff(&mut self, subject: KeyedHash, groups: Vec<RoleScope>) -> Outcome {
+impl ApplyContext<'_> {
+    pub(super) fn remember_claimed_staff(
+        &mut self,
+        subject: KeyedHash,
+        groups: Vec<RoleScope>,
+    ) -> CommandOutcome {
         if groups.len() > ClaimedStaff::MAX_GROUPS {
             return Err(Rejection::TooLarge);
         }
         let until = self.at.plus(ClaimedStaff::LIFETIME);
         self.state.claimed_staff.insert(subject, ClaimedStaff { groups, until });
         self.touch(CellKey::ClaimedStaff(subject));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
-    pub(super) fn forget_claimed_staff(&mut self, subject: KeyedHash) -> Outcome {
+    pub(super) fn forget_claimed_staff(&mut self, subject: KeyedHash) -> CommandOutcome {
         self.state.claimed_staff.remove(&subject).ok_or(Rejection::NotFound)?;
         self.touch(CellKey::ClaimedStaff(subject));
         self.audit(AuditEvent::ClaimedStaffForgotten, Some(subject));
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     pub(super) fn sweep_claimed_staff(&mut self) {

@@ -1,15 +1,15 @@
 //! Each webhook's position in the audit: set when it is configured, and advanced by the leader.
 
-use super::Change;
+use super::ApplyContext;
 use crate::config::RealmConfig;
 use crate::state::CellKey;
-use crate::state::outcome::{Effect, Outcome, Rejection};
-use crate::state::webhook::{Unfinished, WebhookFailure, WebhookFault, WebhookProgress, WebhookStep};
+use crate::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use crate::state::webhook::{UnfinishedBatches, WebhookError, WebhookFailure, WebhookProgress, WebhookStep};
 use crate::types::feature_level::FeatureLevel;
 use crate::types::ids::WebhookId;
 use std::collections::BTreeSet;
 
-impl Change<'_> {
+impl ApplyContext<'_> {
     /// Starts each new webhook after the latest record, and drops the positions of removed ones.
     pub(super) fn place_webhooks(&mut self, config: &RealmConfig) {
         let configured: BTreeSet<WebhookId> =
@@ -25,13 +25,13 @@ impl Change<'_> {
         }
     }
 
-    /// Leaves no record in the audit, not even when it is refused: see [`crate::state::State::apply`].
-    pub(super) fn move_webhook(&mut self, id: WebhookId, from: u64, step: WebhookStep) -> Outcome {
+    /// Leaves no record in the audit, not even when it is refused: see [`crate::state::RealmState::apply`].
+    pub(super) fn move_webhook(&mut self, id: WebhookId, from: u64, step: WebhookStep) -> CommandOutcome {
         let mut progress = self.state.webhooks.get(&id).cloned().ok_or(Rejection::NotFound)?;
         let last = self.state.totals.audit_seq;
         let is_ahead = match step {
             WebhookStep::Delivered { to } | WebhookStep::Skipped { to } => (from..=last).contains(&to),
-            WebhookStep::Failed(_) | WebhookStep::TakenUp => true,
+            WebhookStep::Failed(_) | WebhookStep::Started => true,
         };
         if progress.place != from || !is_ahead {
             return Err(Rejection::ConditionFailed { current: Some(progress.place) });
@@ -50,17 +50,18 @@ impl Change<'_> {
                 let since = progress.trouble().map_or(self.at, |trouble| trouble.since);
                 progress.failure = Some(WebhookFailure { fault, since, over_at: None });
                 progress.failed_after = (self.state.level >= FeatureLevel::SEVENTH).then_some(last);
-                if fault != WebhookFault::SetAside {
+                if fault != WebhookError::Suspended {
                     progress.unfinished = None;
                 }
             }
-            WebhookStep::TakenUp => {
+            WebhookStep::Started => {
                 let before = progress.unfinished.map_or(0, |unfinished| unfinished.batches);
-                progress.unfinished = Some(Unfinished { batches: before.saturating_add(1), last: self.at });
+                progress.unfinished =
+                    Some(UnfinishedBatches { batches: before.saturating_add(1), last: self.at });
             }
         }
         self.put_webhook(id, progress);
-        Ok(Effect::Done)
+        Ok(CommandEffect::Done)
     }
 
     fn put_webhook(&mut self, id: WebhookId, progress: WebhookProgress) {

@@ -3,8 +3,8 @@
 
 use super::{AuditEvent, AuditRecord};
 use crate::authentication::exchange::ExchangeKind;
-use crate::mail::MailResult;
-use crate::state::State;
+use crate::email::EmailResult;
+use crate::state::RealmState;
 use crate::state::outcome::Rejection;
 use crate::state::ticket::{TicketKind, TicketResult};
 use serde::{Deserialize, Serialize};
@@ -14,7 +14,8 @@ use serde::{Deserialize, Serialize};
 #[serde(rename_all = "kebab-case")]
 pub enum EventOutcome {
     /// A later record has the result.
-    Begun,
+    #[serde(rename = "begun")]
+    Started,
     Success,
     Failure,
     /// It may have happened.
@@ -22,12 +23,12 @@ pub enum EventOutcome {
 }
 
 impl EventOutcome {
-    pub const ALL: [Self; 4] = [Self::Begun, Self::Success, Self::Failure, Self::Unknown];
+    pub const ALL: [Self; 4] = [Self::Started, Self::Success, Self::Failure, Self::Unknown];
 
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            Self::Begun => "begun",
+            Self::Started => "begun",
             Self::Success => "success",
             Self::Failure => "failure",
             Self::Unknown => "unknown",
@@ -55,7 +56,7 @@ impl FlatRecord<'_> {
     }
 }
 
-impl State {
+impl RealmState {
     /// The flat form of a record of the window.
     #[must_use]
     pub fn flat<'s>(&'s self, record: &'s AuditRecord) -> FlatRecord<'s> {
@@ -203,7 +204,7 @@ impl AuditEvent {
             | Self::NodeLeaving(_)
             | Self::KeyRotationBegun(_)
             | Self::MailQueued(_)
-            | Self::DailyTaskAsked(_) => EventOutcome::Begun,
+            | Self::DailyTaskAsked(_) => EventOutcome::Started,
             Self::TicketClosed(_, result)
             | Self::PasswordChangeForced(result)
             | Self::Unregistered(result) => match result {
@@ -227,7 +228,9 @@ impl AuditEvent {
             | Self::ConfigRefused(..)
             | Self::DrillEnded { ok: false, .. }
             | Self::SelfTestEnded { ok: false }
-            | Self::MailClosed(_, MailResult::Refused { .. } | MailResult::Expired) => EventOutcome::Failure,
+            | Self::MailClosed(_, EmailResult::Refused { .. } | EmailResult::Expired) => {
+                EventOutcome::Failure
+            }
             _ => EventOutcome::Success,
         }
     }

@@ -4,7 +4,7 @@ use super::Action;
 use crate::authentication::exchange::ExchangeKind;
 use crate::state::daily_task::DailyTask;
 use crate::state::ticket::TicketKind;
-use crate::types::document::Document;
+use crate::types::document::JsonDocument;
 use crate::types::feature_level::FeatureLevel;
 
 impl Action {
@@ -14,7 +14,7 @@ impl Action {
     pub fn needs(&self) -> FeatureLevel {
         match self {
             Self::Record { event, .. } => event.needs(),
-            Self::ChangeConfig { change, .. } | Self::EditConfig { change: Document(change), .. } => {
+            Self::ChangeConfig { change, .. } | Self::EditConfig { change: JsonDocument(change), .. } => {
                 change.needs()
             }
             // This cannot require the new level. Instead, the leader asks every node whether it supports it.

@@ -21,7 +21,7 @@ pub struct CreateRealm {
     pub realm: RealmId,
     /// PEM certificate of the realm's authority.
     pub authority: String,
-    /// The authority's private key (PKCS#8 DER), sealed under [`crate::types::sealed::Purpose::AuthorityKey`].
+    /// The authority's private key (PKCS#8 DER), sealed under [`crate::types::sealed::KeyPurpose::AuthorityKey`].
     pub authority_key: Sealed,
     /// The first node; its id is 1.
     pub first: NewNode,

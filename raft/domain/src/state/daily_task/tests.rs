@@ -3,14 +3,14 @@
 use super::*;
 use crate::config::schedule::Schedule;
 use crate::config::{DirectoryEndpoint, DomainConnection};
+use crate::email::EmailSettings;
 use crate::fuzzing::tests::policy;
-use crate::mail::MailSettings;
 use crate::policy::ManagementPolicy;
 use crate::policy::enforcement::EnforcementRules;
 use crate::policy::scope::UserScope;
-use crate::state::State;
+use crate::state::RealmState;
 use crate::types::language::Language;
-use crate::types::utc::{self, Moment};
+use crate::types::utc::{self, DateTimeParts};
 use proptest::prelude::*;
 use uuid::Uuid;
 
@@ -50,7 +50,7 @@ fn scheduled(schedule: &str) -> RealmConfig {
     let enforcement = EnforcementRules { registration: rule.clone(), password_expiry: rule };
     config.policies.push(ManagementPolicy { enforcement, ..policy(HERE) });
     config.general.leavers = vec![UserScope::of(HERE)];
-    config.general.mail = Some(Box::new(MailSettings {
+    config.general.mail = Some(Box::new(EmailSettings {
         servers: Vec::new(),
         sender: "realm@corp.example".parse().unwrap(),
         sender_name: "Realm".into(),
@@ -78,7 +78,7 @@ fn runs(
     looks: impl IntoIterator<Item = (Timestamp, bool)>,
 ) -> Vec<Ran> {
     let config = std::sync::Arc::new(config.clone());
-    let mut state = State { config: Some(config.clone()), ..State::default() };
+    let mut state = RealmState { config: Some(config.clone()), ..RealmState::default() };
     let mut runs: Vec<Ran> = Vec::new();
     for (at, is_asked) in std::iter::once((START, true)).chain(looks) {
         let mut record = state.tasks.get(&task).cloned().unwrap_or_default();
@@ -101,15 +101,18 @@ fn everybody_is_invited_when_the_rule_begins_and_newcomers_a_day_later() {
     let config = config(Some(rule.clone()));
     let plans = plans(&config, (0..10).map(|number| START.plus(Span(number * day.0))));
     let id = config.policies[0].id;
-    let calls = |created: Timestamp| -> Vec<(u64, Call)> {
+    let calls = |created: Timestamp| -> Vec<(u64, ProfileNoticeKind)> {
         let call = |plan: &TaskPlan| {
-            let at = plan.rounds[&id].invites_at(Lack::Profile, created);
+            let at = plan.rounds[&id].invites_at(ProfileGap::Missing, created);
             Some((plan.number, plan.call(&rule, at)?))
         };
         plans.iter().filter_map(call).collect()
     };
-    assert_eq!(calls(Timestamp(0)), [(1, Call::Invitation), (8, Call::Reminder)]);
-    assert_eq!(calls(START.plus(HOUR)), [(2, Call::Invitation), (9, Call::Reminder)]);
+    assert_eq!(calls(Timestamp(0)), [(1, ProfileNoticeKind::Invitation), (8, ProfileNoticeKind::Reminder)]);
+    assert_eq!(
+        calls(START.plus(HOUR)),
+        [(2, ProfileNoticeKind::Invitation), (9, ProfileNoticeKind::Reminder)]
+    );
 }
 
 #[test]
@@ -120,7 +123,10 @@ fn new_requirements_invite_whoever_does_not_meet_them_and_nobody_else() {
     let second = TaskPlan::next(TASK, Some(&first), START.plus(HOUR), &config).unwrap();
     let round = &second.rounds[&config.policies[0].id];
     let call = |lack| second.call(&ReminderRule::default(), round.invites_at(lack, Timestamp(0)));
-    assert_eq!((call(Lack::Update), call(Lack::Profile)), (Some(Call::Invitation), None));
+    assert_eq!(
+        (call(ProfileGap::Outdated), call(ProfileGap::Missing)),
+        (Some(ProfileNoticeKind::Invitation), None)
+    );
 }
 
 #[test]
@@ -162,11 +168,14 @@ fn with_runs_on_working_days_a_weekend_is_invited_after_it_and_warned_before_it(
     let id = config.policies[0].id;
     let newcomer = at("2027-01-23T12:00:00Z");
     let called = runs(TASK, &config, looks()).into_iter().filter_map(|ran| {
-        let call = ran.plan.call(&rule, ran.plan.rounds[&id].invites_at(Lack::Profile, newcomer))?;
+        let call = ran.plan.call(&rule, ran.plan.rounds[&id].invites_at(ProfileGap::Missing, newcomer))?;
         Some((utc::format(ran.at), call))
     });
     // Their reminder was due on the Sunday, with the invitation.
-    assert_eq!(called.collect::<Vec<_>>(), [("2027-01-25T07:00:00Z".to_owned(), Call::Invitation)]);
+    assert_eq!(
+        called.collect::<Vec<_>>(),
+        [("2027-01-25T07:00:00Z".to_owned(), ProfileNoticeKind::Invitation)]
+    );
 
     let all = runs(DailyTask::PasswordExpiry(HERE), &config, looks());
     let told = |expires: &str| -> Vec<String> {
@@ -206,7 +215,10 @@ fn a_task_that_ran_by_a_clock_that_was_weeks_ahead_begins_anew() {
     let ahead = TaskPlan::next(TASK, None, START.plus(month), &config).unwrap();
     let next = TaskPlan::next(TASK, Some(&ahead), START, &config).unwrap();
     let round = &next.rounds[&config.policies[0].id];
-    assert_eq!(next.call(&rule, round.invites_at(Lack::Profile, Timestamp(0))), Some(Call::Invitation));
+    assert_eq!(
+        next.call(&rule, round.invites_at(ProfileGap::Missing, Timestamp(0))),
+        Some(ProfileNoticeKind::Invitation)
+    );
     assert_eq!(next.number, 2);
 
     let task = DailyTask::PasswordExpiry(HERE);
@@ -234,9 +246,9 @@ proptest! {
         let plans = plans(&config, times);
         let Some((first, last)) = plans.first().zip(plans.last()) else { return Ok(()) };
         let rule = ReminderRule::on([days]);
-        let invited_at = last.rounds[&config.policies[0].id].invites_at(Lack::Profile, at(made));
-        let calls: Vec<Call> = plans.iter().filter_map(|plan| plan.call(&rule, invited_at)).collect();
-        let invitations = calls.iter().filter(|call| **call == Call::Invitation).count();
+        let invited_at = last.rounds[&config.policies[0].id].invites_at(ProfileGap::Missing, at(made));
+        let calls: Vec<ProfileNoticeKind> = plans.iter().filter_map(|plan| plan.call(&rule, invited_at)).collect();
+        let invitations = calls.iter().filter(|call| **call == ProfileNoticeKind::Invitation).count();
         prop_assert_eq!(invitations, usize::from(invited_at <= last.until));
         let reminder = invited_at.plus(days_of(days));
         let with_invitation = plans.iter().any(|plan| plan.has(invited_at) && plan.has(reminder));
@@ -277,7 +289,7 @@ proptest! {
         });
         let runs = runs(task, &scheduled(&format!("{named} {time}")), looks);
         let is_chosen = |shown: Timestamp| {
-            let day = usize::try_from(Moment::from(shown).weekday).unwrap();
+            let day = usize::try_from(DateTimeParts::from(shown).weekday).unwrap();
             days.contains(&WEEK[day - 1])
         };
         for ran in runs.iter().filter(|ran| !ran.is_asked) {

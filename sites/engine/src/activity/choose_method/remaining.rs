@@ -2,17 +2,19 @@
 //! registered, so only a visitor who has passed a proof may learn it.
 
 use crate::activity::handler;
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::methods::factor_status::FactorStatus;
-use crate::run::Context;
+use crate::run::RunContext;
 use crate::users::standing;
-use passquorum_domain::config::factors::Channel;
-use passquorum_domain::policy::workflow::{AuthenticationMethod, AuthenticationMethods, Factor, Strength};
+use passquorum_domain::config::factors::MessageChannel;
+use passquorum_domain::policy::workflow::{
+    AuthenticationMethod, AuthenticationMethods, Factor, MethodStrength,
+};
 
 /// A method with its place among the offered ones.
 pub(super) type OfferedMethod<'m> = (u8, &'m AuthenticationMethod);
 
-pub(super) enum Remaining<'m> {
+pub(super) enum RemainingMethods<'m> {
     Nothing,
     /// Each of these brings the user nearer to the end.
     OneOf(Vec<OfferedMethod<'m>>),
@@ -29,12 +31,12 @@ pub(super) fn bit(place: u8) -> u16 {
     1_u16.checked_shl(place.into()).unwrap_or(0)
 }
 
-impl<'m> Remaining<'m> {
+impl<'m> RemainingMethods<'m> {
     pub(super) async fn after(
-        context: &Context<'_>,
+        context: &RunContext<'_>,
         methods: &'m AuthenticationMethods,
         passed: u16,
-    ) -> Result<Self, Failure> {
+    ) -> Result<Self, AppError> {
         let privileged =
             standing::privileged_needs(&context.app.ports, context.config(), context.known_user()?, methods)
                 .await?;
@@ -74,19 +76,21 @@ impl<'m> Remaining<'m> {
 
 /// The strengths of methods. Text messages and calls count once, since they reach the same telephone.
 fn strengths<'o, 'm: 'o>(
-    context: &Context<'_>,
+    context: &RunContext<'_>,
     offers: impl Iterator<Item = &'o OfferedMethod<'m>>,
-) -> Vec<Strength> {
+) -> Vec<MethodStrength> {
     let factors = &context.config().general.factors;
     let is_by_phone = |method: &&AuthenticationMethod| match method.factor() {
-        Some(Factor::Provider(name)) => factors.provider(name).is_none_or(|one| one.channel != Channel::Push),
+        Some(Factor::Provider(name)) => {
+            factors.provider(name).is_none_or(|one| one.channel != MessageChannel::Push)
+        }
         _ => false,
     };
     let (by_phone, others): (Vec<_>, Vec<_>) = offers.map(|(_, method)| *method).partition(is_by_phone);
     by_phone.into_iter().take(1).chain(others).map(AuthenticationMethod::strength).collect()
 }
 
-async fn ever_had_factor(context: &Context<'_>) -> Result<bool, Failure> {
+async fn ever_had_factor(context: &RunContext<'_>) -> Result<bool, AppError> {
     let state = context.app.ports.current().await?;
     Ok(context.factor_status(&state).await? != FactorStatus::NeverHad)
 }

@@ -1,11 +1,11 @@
 //! A record in the Common Event Format, version 0.
 
-use super::{PRODUCT, SiemRecord, VERSION};
+use super::{PRODUCT_NAME, PRODUCT_VERSION, SiemRecord};
 
 /// The most characters of the header's name.
-const LONGEST_NAME: usize = 512;
+const MAX_NAME_LEN: usize = 512;
 
-/// One line, of at most [`super::LONGEST`] bytes.
+/// One line, of at most [`super::MAX_RECORD_BYTES`] bytes.
 pub fn line(record: &SiemRecord) -> String {
     record.bounded(write)
 }
@@ -39,12 +39,12 @@ fn write(record: &SiemRecord) -> String {
     let severity = if record.went_wrong() { 5 } else { 1 };
     let event = record.event;
     let name = header(&record.text);
-    format!("CEF:0|{PRODUCT}|{PRODUCT}|{VERSION}|{event}|{name}|{severity}|{extension}")
+    format!("CEF:0|{PRODUCT_NAME}|{PRODUCT_NAME}|{PRODUCT_VERSION}|{event}|{name}|{severity}|{extension}")
 }
 
 /// A header has no escape for a line break.
 fn header(text: &str) -> String {
-    let plain: String = text.chars().take(LONGEST_NAME).map(printable).collect();
+    let plain: String = text.chars().take(MAX_NAME_LEN).map(printable).collect();
     plain.replace('\\', "\\\\").replace('|', "\\|")
 }
 

@@ -1,23 +1,23 @@
 //! A record as an event of the Open Cybersecurity Schema Framework, version 1.8.0.
 
-use super::{ActorKind, PRODUCT, SiemRecord, VERSION, json};
+use super::{ActorKind, PRODUCT_NAME, PRODUCT_VERSION, SiemRecord, json};
 use passquorum_domain::state::audit::EventOutcome;
 use passquorum_domain::types::ids::NodeId;
 use serde::Serialize;
 
-const SCHEMA: &str = "1.8.0";
+const SCHEMA_VERSION: &str = "1.8.0";
 /// In every list of OCSF: a value that the list lacks. The text beside it is then ours.
-const OTHER: u32 = 99;
+const OTHER_ID: u32 = 99;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Class {
+enum OcsfClass {
     AccountChange,
     Authentication,
     EntityManagement,
 }
 
 #[derive(Serialize)]
-struct Event<'r> {
+struct OcsfEvent<'r> {
     category_uid: u32,
     category_name: &'static str,
     class_uid: u32,
@@ -30,21 +30,21 @@ struct Event<'r> {
     status_id: u32,
     status: &'static str,
     message: &'r str,
-    metadata: Metadata<'r>,
-    actor: Actor<'r>,
+    metadata: OcsfMetadata<'r>,
+    actor: OcsfActor<'r>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    user: Option<User<'r>>,
+    user: Option<OcsfUser<'r>>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    service: Option<Service>,
+    service: Option<OcsfService>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    entity: Option<Entity<'r>>,
-    unmapped: Unmapped<'r>,
+    entity: Option<OcsfEntity<'r>>,
+    unmapped: UnmappedFields<'r>,
 }
 
 #[derive(Serialize)]
-struct Metadata<'r> {
+struct OcsfMetadata<'r> {
     version: &'static str,
-    product: Product,
+    product: OcsfProduct,
     event_code: &'static str,
     sequence: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -53,7 +53,7 @@ struct Metadata<'r> {
 }
 
 #[derive(Serialize)]
-struct Product {
+struct OcsfProduct {
     name: &'static str,
     vendor_name: &'static str,
     version: &'static str,
@@ -61,9 +61,9 @@ struct Product {
 
 #[derive(Serialize)]
 #[serde(untagged)]
-enum Actor<'r> {
+enum OcsfActor<'r> {
     Person {
-        user: User<'r>,
+        user: OcsfUser<'r>,
     },
     Program {
         app_name: &'static str,
@@ -73,7 +73,7 @@ enum Actor<'r> {
 }
 
 #[derive(Serialize)]
-struct User<'r> {
+struct OcsfUser<'r> {
     #[serde(skip_serializing_if = "Option::is_none")]
     uid: Option<&'r str>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -81,19 +81,19 @@ struct User<'r> {
 }
 
 #[derive(Serialize)]
-struct Service {
+struct OcsfService {
     name: &'static str,
 }
 
 #[derive(Serialize)]
-struct Entity<'r> {
+struct OcsfEntity<'r> {
     name: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
-    user: Option<User<'r>>,
+    user: Option<OcsfUser<'r>>,
 }
 
 #[derive(Serialize)]
-struct Unmapped<'r> {
+struct UnmappedFields<'r> {
     actor: ActorKind,
     #[serde(skip_serializing_if = "Option::is_none")]
     node: Option<NodeId>,
@@ -103,14 +103,14 @@ struct Unmapped<'r> {
     previous: Option<&'r str>,
 }
 
-/// One line of JSON, of at most [`super::LONGEST`] bytes.
+/// One line of JSON, of at most [`super::MAX_RECORD_BYTES`] bytes.
 pub fn line(record: &SiemRecord) -> String {
     record.bounded(|record| json(&event(record)))
 }
 
 /// The class of an event, with the id and name of its activity there.
-fn classify(event: &'static str) -> (Class, u32, &'static str) {
-    use Class::{AccountChange, Authentication, EntityManagement};
+fn classify(event: &'static str) -> (OcsfClass, u32, &'static str) {
+    use OcsfClass::{AccountChange, Authentication, EntityManagement};
     match event.split_once('.').unwrap_or((event, "")) {
         ("account", "enable") => (AccountChange, 2, "Enable"),
         ("password", "change") => (AccountChange, 3, "Password Change"),
@@ -121,60 +121,60 @@ fn classify(event: &'static str) -> (Class, u32, &'static str) {
         ("account" | "attempt", "unlock") => (AccountChange, 12, "Unlock"),
         ("account" | "password", _)
         | ("passcode", "assign" | "withdraw")
-        | ("profile", "write" | "outdate" | "address" | "remove") => (AccountChange, OTHER, event),
+        | ("profile", "write" | "outdate" | "address" | "remove") => (AccountChange, OTHER_ID, event),
         ("session", "sign-in") | ("attempt", _) => (Authentication, 1, "Logon"),
         ("session", "end") => (Authentication, 2, "Logoff"),
         ("session" | "caller" | "method" | "passcode" | "mail-code" | "service", _)
-        | ("offline", "response") => (Authentication, OTHER, event),
+        | ("offline", "response") => (Authentication, OTHER_ID, event),
         (_, "create" | "key-create" | "admit") => (EntityManagement, 1, "Create"),
         (_, "read" | "show" | "search" | "export") => (EntityManagement, 2, "Read"),
         (_, "change" | "write" | "role" | "address") => (EntityManagement, 3, "Update"),
         (_, "remove" | "remove-point" | "erase") => (EntityManagement, 4, "Delete"),
-        _ => (EntityManagement, OTHER, event),
+        _ => (EntityManagement, OTHER_ID, event),
     }
 }
 
-fn actor(record: &SiemRecord) -> Actor<'_> {
+fn actor(record: &SiemRecord) -> OcsfActor<'_> {
     let uid = record.actor_id.as_deref();
     match record.actor {
-        ActorKind::User => Actor::Person {
-            user: User { uid, name: record.person.as_deref().filter(|_| uid == record.user_id()) },
+        ActorKind::User => OcsfActor::Person {
+            user: OcsfUser { uid, name: record.person.as_deref().filter(|_| uid == record.user_id()) },
         },
         ActorKind::Helpdesk | ActorKind::Administrator => {
-            Actor::Person { user: User { uid, name: record.operator.as_deref() } }
+            OcsfActor::Person { user: OcsfUser { uid, name: record.operator.as_deref() } }
         }
-        kind => Actor::Program { app_name: kind.into(), app_uid: uid },
+        kind => OcsfActor::Program { app_name: kind.into(), app_uid: uid },
     }
 }
 
-fn event(record: &SiemRecord) -> Event<'_> {
+fn event(record: &SiemRecord) -> OcsfEvent<'_> {
     let (class, activity_id, activity_name) = classify(record.event);
     let (class_uid, class_name) = match class {
-        Class::AccountChange => (3001, "Account Change"),
-        Class::Authentication => (3002, "Authentication"),
-        Class::EntityManagement => (3004, "Entity Management"),
+        OcsfClass::AccountChange => (3001, "Account Change"),
+        OcsfClass::Authentication => (3002, "Authentication"),
+        OcsfClass::EntityManagement => (3004, "Entity Management"),
     };
     let (status_id, status) = match record.outcome {
         EventOutcome::Unknown => (0, "Unknown"),
         EventOutcome::Success => (1, "Success"),
         EventOutcome::Failure => (2, "Failure"),
-        EventOutcome::Begun => (OTHER, "Begun"),
+        EventOutcome::Started => (OTHER_ID, "Begun"),
     };
     let actor = actor(record);
-    let concerned = record.user_id().map(|uid| User { uid: Some(uid), name: record.person.as_deref() });
+    let concerned = record.user_id().map(|uid| OcsfUser { uid: Some(uid), name: record.person.as_deref() });
     let (user, entity) = match (class, &actor) {
-        (Class::EntityManagement, _) => {
+        (OcsfClass::EntityManagement, _) => {
             let name = record.event.split('.').next().unwrap_or_default();
-            (None, Some(Entity { name, user: concerned }))
+            (None, Some(OcsfEntity { name, user: concerned }))
         }
         // An operator who signs in or out is the user of that event.
-        (Class::Authentication, Actor::Person { user }) => {
-            (concerned.or(Some(User { uid: user.uid, name: user.name })), None)
+        (OcsfClass::Authentication, OcsfActor::Person { user }) => {
+            (concerned.or(Some(OcsfUser { uid: user.uid, name: user.name })), None)
         }
         // Both classes require a user, also where the visitor typed a name that no user has.
-        _ => (concerned.or(Some(User { uid: Some("unknown"), name: None })), None),
+        _ => (concerned.or(Some(OcsfUser { uid: Some("unknown"), name: None })), None),
     };
-    Event {
+    OcsfEvent {
         category_uid: 3,
         category_name: "Identity & Access Management",
         class_uid,
@@ -187,9 +187,9 @@ fn event(record: &SiemRecord) -> Event<'_> {
         status_id,
         status,
         message: &record.text,
-        metadata: Metadata {
-            version: SCHEMA,
-            product: Product { name: PRODUCT, vendor_name: PRODUCT, version: VERSION },
+        metadata: OcsfMetadata {
+            version: SCHEMA_VERSION,
+            product: OcsfProduct { name: PRODUCT_NAME, vendor_name: PRODUCT_NAME, version: PRODUCT_VERSION },
             event_code: record.event,
             sequence: record.seq,
             uid: record.hash.as_deref(),
@@ -197,9 +197,9 @@ fn event(record: &SiemRecord) -> Event<'_> {
         },
         actor,
         user,
-        service: (class == Class::Authentication).then_some(Service { name: PRODUCT }),
+        service: (class == OcsfClass::Authentication).then_some(OcsfService { name: PRODUCT_NAME }),
         entity,
-        unmapped: Unmapped {
+        unmapped: UnmappedFields {
             actor: record.actor,
             node: record.node,
             note: record.note.as_deref(),

@@ -1,10 +1,10 @@
 //! The scripts for directories that are not Windows domains. There the access account is a DN.
 
-use super::{READ, batch, shell};
+use super::{READ_ATTRIBUTES, batch, shell};
 use passquorum_domain::directory::DistinguishedName;
 
 /// The templates read their variables after this line.
-const START: &str = "set -eu\n";
+const SCRIPT_PREAMBLE: &str = "set -eu\n";
 
 pub struct ServerDelegation {
     account: String,
@@ -45,7 +45,11 @@ impl ServerDelegation {
     fn fill(&self, template: &str) -> String {
         let [account, attribute, ous] =
             [&self.account, &self.attribute, &self.ous.join("\n")].map(|text| shell(text));
-        template.replacen(START, &format!("{START}account={account}\nattribute={attribute}\nous={ous}\n"), 1)
+        template.replacen(
+            SCRIPT_PREAMBLE,
+            &format!("{SCRIPT_PREAMBLE}account={account}\nattribute={attribute}\nous={ous}\n"),
+            1,
+        )
     }
 
     /// The batch file takes the instance as its argument: `dsacls` needs the LDAP port, and a connection may know only that of LDAPS.
@@ -53,7 +57,7 @@ impl ServerDelegation {
         let written = ["lockoutTime", "pwdLastSet", "msDS-UserAccountDisabled", &self.attribute];
         let mut grants = vec!["CA;Reset Password;user".to_owned(), "CA;Change Password;user".to_owned()];
         grants.extend(written.map(|attribute| format!("RPWP;{attribute};user")));
-        grants.extend(READ.map(|attribute| format!("RP;{attribute};user")));
+        grants.extend(READ_ATTRIBUTES.map(|attribute| format!("RP;{attribute};user")));
         let grants = grants.iter().map(|grant| batch(&format!("{}:{grant}", self.account)));
         let grants = grants.collect::<Result<Vec<_>, _>>()?.join(" ");
         let mut out = "@echo off\r\nchcp 65001 >nul\r\n\

@@ -1,129 +1,139 @@
 //! The services behind factors, the sign-in of staff, and how many methods a proof needs.
 
-use super::mail::AUTHORITIES;
-use super::{Entry, Setting, named, setting};
+use super::email::TRUSTED_CAS;
+use super::{Setting, SettingInput, named, setting};
 
-pub const SITES: &[Setting] = &[
+pub const SITE_SETTINGS: &[Setting] = &[
     setting(
         "sites",
         "Site URLs",
         "Where browsers reach the sites, such as https://reset.corp.example, with the path prefix if there is one. Passkeys work only there, and identity providers send users back there.",
-        Entry::Lines,
+        SettingInput::Lines,
     ),
     setting(
         "passkey_domain",
         "Passkey domain",
         "Every site must be in it. Write an international name in its xn-- form. If it is empty, the host of the first site is the domain. Changing the domain makes all registered passkeys useless.",
-        Entry::LineOrNone,
+        SettingInput::OptionalLine,
     ),
 ];
 
-const NAME: Setting = setting(
+const SHORT_NAME: Setting = setting(
     "name",
     "Short name",
     "Policies refer to it by this name. Use lowercase letters, digits and underscores.",
-    Entry::Line,
+    SettingInput::Line,
 );
-const LABEL: Setting = setting("label", "Display name", "", Entry::Line);
+const DISPLAY_NAME: Setting = setting("label", "Display name", "", SettingInput::Line);
 
-pub const RADIUS: &[Setting] = &[
-    LABEL,
+pub const RADIUS_SETTINGS: &[Setting] = &[
+    DISPLAY_NAME,
     setting(
         "user_attribute",
         "Attribute with the user name",
         "The servers get its value as User-Name. Usually sAMAccountName or userPrincipalName.",
-        Entry::Line,
+        SettingInput::Line,
     ),
-    setting("nas_identifier", "NAS identifier", "The servers know the realm by this name.", Entry::Line),
+    setting(
+        "nas_identifier",
+        "NAS identifier",
+        "The servers know the realm by this name.",
+        SettingInput::Line,
+    ),
     setting(
         "fixed_passcode",
         "Text that is sent instead of a passcode",
         "For servers that only send a push notification, such as push for Duo. Users then press a button and type nothing.",
-        Entry::LineOrNone,
+        SettingInput::OptionalLine,
     ),
 ];
 
-pub const SERVER: &[Setting] = &[
-    setting("address", "Address", "Host and port, such as nps.corp.example:1812.", Entry::Line),
+pub const RADIUS_SERVER_SETTINGS: &[Setting] = &[
+    setting("address", "Address", "Host and port, such as nps.corp.example:1812.", SettingInput::Line),
     SHARED_SECRET,
     setting(
         "timeout",
         "Timeout",
         "At most 45 seconds, or 120 for a server that sends push notifications. NPS needs 60 or more.",
-        Entry::Seconds,
+        SettingInput::Seconds,
     ),
     setting(
         "pushes",
         "This server sends push notifications",
         "It gets each request once, and no other server is asked while it is silent.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
     setting(
         "accept_unsigned",
         "Accept answers without Message-Authenticator",
         "An attacker on the network can forge such answers (Blast-RADIUS).",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
 ];
 
 pub const SHARED_SECRET: Setting =
-    setting("secret", "Shared secret", "It is stored for this address only.", Entry::Own);
+    setting("secret", "Shared secret", "It is stored for this address only.", SettingInput::Custom);
 
-pub const PROVIDER: &[Setting] = &[
-    NAME,
-    LABEL,
+pub const PROVIDER_SETTINGS: &[Setting] = &[
+    SHORT_NAME,
+    DISPLAY_NAME,
     setting(
         "channel",
         "How it reaches users",
         "",
-        Entry::Choice(&[named("sms", "Text message"), named("call", "Call"), named("push", "App")]),
+        SettingInput::Choice(&[named("sms", "Text message"), named("call", "Call"), named("push", "App")]),
     ),
-    setting("user", "Account at the provider", "Requests contain it as %USER%.", Entry::Line),
-    PASSWORD,
+    setting("user", "Account at the provider", "Requests contain it as %USER%.", SettingInput::Line),
+    PROVIDER_PASSWORD,
     setting(
         "basic_authentication",
         "Send account and password by HTTP basic authentication",
         "",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
     setting(
         "token_url",
         "Token URL",
         "For providers that need an OAuth token. Account and password are then the client ID and secret, and go only to this URL.",
-        Entry::LineOrNone,
+        SettingInput::OptionalLine,
     ),
-    setting("token_scope", "Scope of tokens", "", Entry::Line),
-    setting("sender_id", "Sender", "Requests contain it as %SENDERID%.", Entry::Line),
-    setting("timeout", "Timeout", "For each request; at most 20 seconds.", Entry::Seconds),
-    AUTHORITIES,
+    setting("token_scope", "Scope of tokens", "", SettingInput::Line),
+    setting("sender_id", "Sender", "Requests contain it as %SENDERID%.", SettingInput::Line),
+    setting("timeout", "Timeout", "For each request; at most 20 seconds.", SettingInput::Seconds),
+    TRUSTED_CAS,
 ];
 
-pub const PASSWORD: Setting = setting(
+pub const PROVIDER_PASSWORD: Setting = setting(
     "password",
     "Password or key",
     "Requests contain it as %PASS%. It is stored for the servers of these requests only. Do not put a key into a request: other administrators and the history would show it.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
-pub const RECIPIENTS: &[Setting] = &[
+pub const RECIPIENT_SETTINGS: &[Setting] = &[
     setting(
         "user_attribute",
         "Attribute that identifies the user at the provider",
         "Requests contain its value as %ACCOUNT%.",
-        Entry::Line,
+        SettingInput::Line,
     ),
     setting(
         "phone_attributes",
         "Attributes with phone numbers",
         "In order of preference, such as mobile and otherMobile.",
-        Entry::Lines,
+        SettingInput::Lines,
     ),
-    setting("registered_numbers", "Prefer the phone number that the user has registered", "", Entry::Check),
+    setting(
+        "registered_numbers",
+        "Prefer the phone number that the user has registered",
+        "",
+        SettingInput::Checkbox,
+    ),
     setting(
         "number_format",
         "Phone number format",
         "Requests contain the number as %TO%.",
-        Entry::Choice(&[
+        SettingInput::Choice(&[
             named("plus", "+4930123456"),
             named("plain", "4930123456"),
             named("zeros", "004930123456"),
@@ -135,7 +145,7 @@ pub const RECIPIENTS: &[Setting] = &[
         "allowed_prefixes",
         "Allowed phone number prefixes",
         "Such as +49. If there are none, any number can get a message at your cost.",
-        Entry::Lines,
+        SettingInput::Lines,
     ),
 ];
 
@@ -143,35 +153,40 @@ pub const COUNTRY_CODE: Setting = setting(
     "country_code",
     "Country code",
     "For numbers that are written without one, such as 49.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
-pub const CODES: &[Setting] = &[
+pub const CODE_SETTINGS: &[Setting] = &[
     setting(
         "message",
         "Message",
         "Requests contain it as %MESSAGE%. %CODE% in it stands for the code. If it is empty, users get a text in their language.",
-        Entry::Line,
+        SettingInput::Line,
     ),
-    setting("digits", "Code length", "6 to 10.", Entry::Number),
-    setting("life", "A code or notification is valid for", "", Entry::Seconds),
+    setting("digits", "Code length", "6 to 10.", SettingInput::Number),
+    setting("life", "A code or notification is valid for", "", SettingInput::Seconds),
 ];
 
-pub const REQUEST: &[Setting] = &[
+pub const REQUEST_SETTINGS: &[Setting] = &[
     setting(
         "method",
         "Method",
         "",
-        Entry::Choice(&[named("POST", "POST"), named("GET", "GET"), named("PUT", "PUT")]),
+        SettingInput::Choice(&[named("POST", "POST"), named("GET", "GET"), named("PUT", "PUT")]),
     ),
-    setting("url", "Address", "You can use placeholders such as %TO% in the path and query.", Entry::Line),
-    setting("headers", "Headers", "Each as Name: value.", Entry::Lines),
-    setting("body", "Body", "", Entry::Block),
+    setting(
+        "url",
+        "Address",
+        "You can use placeholders such as %TO% in the path and query.",
+        SettingInput::Line,
+    ),
+    setting("headers", "Headers", "Each as Name: value.", SettingInput::Lines),
+    setting("body", "Body", "", SettingInput::Block),
     setting(
         "encoding",
         "Body format",
         "It decides the content type, and how values are escaped.",
-        Entry::Choice(&[
+        SettingInput::Choice(&[
             named("form", "Form"),
             named("json", "JSON"),
             named("xml", "XML"),
@@ -182,74 +197,84 @@ pub const REQUEST: &[Setting] = &[
         "statuses",
         "Expected HTTP status codes",
         "If there are none, 200 to 299. Any other status in this list, such as 401, is a refusal.",
-        Entry::Lines,
+        SettingInput::Lines,
     ),
     setting(
         "accepted",
         "Success pattern",
         "A regular expression. It matches if the message was sent, the user approved or the code is right.",
-        Entry::Line,
+        SettingInput::Line,
     ),
     setting(
         "refused",
         "Refusal pattern",
         "A regular expression. It matches if the provider or the user refused.",
-        Entry::Line,
+        SettingInput::Line,
     ),
     setting(
         "reference",
         "Reference ID pattern",
         "A regular expression. Later requests contain its first group as %REFERENCE%.",
-        Entry::Line,
+        SettingInput::Line,
     ),
 ];
 
-pub const ISSUER: &[Setting] = &[
-    NAME,
-    LABEL,
+pub const ISSUER_SETTINGS: &[Setting] = &[
+    SHORT_NAME,
+    DISPLAY_NAME,
     setting(
         "url",
         "Issuer",
         "Its URL, exactly as it appears in its tokens. Discovery starts there.",
-        Entry::Line,
+        SettingInput::Line,
     ),
-    setting("client", "Client ID", "The ID under which you registered this service there.", Entry::Line),
+    setting(
+        "client",
+        "Client ID",
+        "The ID under which you registered this service there.",
+        SettingInput::Line,
+    ),
     CLIENT_SECRET,
-    setting("scopes", "Scopes", "In addition to openid, such as email.", Entry::Lines),
-    setting("claim", "Claim that names the user", "Choose one that users cannot change there.", Entry::Line),
+    setting("scopes", "Scopes", "In addition to openid, such as email.", SettingInput::Lines),
+    setting(
+        "claim",
+        "Claim that names the user",
+        "Choose one that users cannot change there.",
+        SettingInput::Line,
+    ),
     setting(
         "attribute",
         "Attribute with the same value",
         "The directory attribute that must have the claim's value, such as userPrincipalName.",
-        Entry::Line,
+        SettingInput::Line,
     ),
-    AUTHORITIES,
+    TRUSTED_CAS,
 ];
 
-pub const ASSURANCE: &[Setting] = &[
+pub const ASSURANCE_SETTINGS: &[Setting] = &[
     setting(
         "assurance_claim",
         "Claim that shows a strong sign-in",
         "",
-        Entry::Choice(&[named("acr", "acr"), named("amr", "amr"), named("acrs", "acrs (Entra ID)")]),
+        SettingInput::Choice(&[named("acr", "acr"), named("amr", "amr"), named("acrs", "acrs (Entra ID)")]),
     ),
     setting(
         "assurance_values",
         "Required values of that claim",
         "The ID token must have one of them, such as mfa in amr or c1 in acrs.",
-        Entry::Lines,
+        SettingInput::Lines,
     ),
     setting(
         "independent",
         "This provider is independent of the domain password",
         "Users cannot sign in there with that password alone.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
     setting(
         "sign_in_only",
         "Use it only for staff sign-in",
         "It then does not count as a factor, for users or for staff.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
 ];
 
@@ -257,54 +282,55 @@ pub const CLIENT_SECRET: Setting = setting(
     "secret",
     "Client secret",
     "A public client has none. It is stored for this issuer and client id only.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
 pub const GROUPS_CLAIM: Setting = setting(
     "groups_claim",
     "Claim that lists groups",
     "Without it the directory decides about the roles of staff.",
-    Entry::LineOrNone,
+    SettingInput::OptionalLine,
 );
 
 pub const CLAIMED_GROUPS: Setting = setting(
     "groups",
     "Group mapping",
     "A member of staff with such a value gets the roles of the group.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
-pub const STAFF_ISSUERS: Setting = setting("issuers", "Sign-in at an identity provider", "", Entry::Own);
+pub const STAFF_ISSUERS: Setting =
+    setting("issuers", "Sign-in at an identity provider", "", SettingInput::Custom);
 
-pub const KERBEROS: Setting = setting(
+pub const KERBEROS_SIGN_IN: Setting = setting(
     "kerberos",
     "Sign-in by Kerberos",
     "The browser's ticket must be for the domain's access account.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
-pub const WAYS: &[Setting] = &[
-    setting("passkeys", "Sign-in with a passkey alone", "", Entry::Check),
+pub const SIGN_IN_METHODS: &[Setting] = &[
+    setting("passkeys", "Sign-in with a passkey alone", "", SettingInput::Checkbox),
     setting(
         "single_sign_on_only",
         "Refuse the sign-in with a password",
         "Members of the emergency groups can still use theirs.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
 ];
 
-pub const EMERGENCY: Setting = setting(
+pub const EMERGENCY_GROUPS: Setting = setting(
     "emergency",
     "Emergency groups",
     "Their members may always sign in with a password, also while the identity provider is unavailable.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
-pub const ROLES: Setting = setting(
+pub const SECOND_FACTOR_ROLES: Setting = setting(
     "second_factor_roles",
     "Roles that need a second factor",
     "",
-    Entry::Several(&[
+    SettingInput::MultiChoice(&[
         named("full", "Administrators with the full role"),
         named("read-only", "Read-only administrators"),
         named("auditor", "Auditors"),
@@ -318,49 +344,54 @@ pub const SECOND_FACTORS: Setting = setting(
     "second_factors",
     "Second factor",
     "Staff who have none register an app or a passkey when they sign in, with an administrator's passcode.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
 pub const FIRST_FACTOR: Setting = setting(
     "first_factor_needs_passcode",
     "The first factor of these roles needs a passcode",
     "Otherwise a stolen password is enough to register one on the Self-Service site. It has no effect alone: also choose the roles that need a second factor, and that factor.",
-    Entry::Check,
+    SettingInput::Checkbox,
 );
 
-pub const FRESH_FOR: Setting = setting(
+pub const REAUTH_INTERVAL: Setting = setting(
     "fresh_for",
     "Require reauthentication after",
     "After this time an administrator must sign in again before they change roles, tokens, nodes or sign-ins, or start bulk tasks. At most an hour.",
-    Entry::Seconds,
+    SettingInput::Seconds,
 );
 
 pub const BULK_APPROVAL: Setting = setting(
     "bulk_approval",
     "A second administrator approves each bulk task",
     "Two-person approval for the tasks of full administrators on the After a breach page. Tasks of responders always need an approval.",
-    Entry::Check,
+    SettingInput::Checkbox,
 );
 
-pub const REQUIREMENT: &[Setting] = &[
-    setting("methods", "Methods to pass", "How many different methods a user has to pass.", Entry::Number),
+pub const REQUIREMENT_SETTINGS: &[Setting] = &[
+    setting(
+        "methods",
+        "Methods to pass",
+        "How many different methods a user has to pass.",
+        SettingInput::Number,
+    ),
     setting(
         "strong",
         "Of which factors",
         "Questions, the password and a code by email are not factors.",
-        Entry::Number,
+        SettingInput::Number,
     ),
     setting(
         "phishing_resistant",
         "One of them must be a passkey",
         "A passkey does not work on a phishing site.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
     setting(
         "passkey_suffices",
         "A passkey alone is enough",
         "The numbers then apply to users without one.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
 ];
 
@@ -368,12 +399,12 @@ pub const QUESTIONS_FADE: Setting = setting(
     "questions_fade",
     "Questions count only for users without a factor",
     "A user who has or had a factor cannot pass with questions any more.",
-    Entry::Check,
+    SettingInput::Checkbox,
 );
 
-pub const PRIVILEGED: Setting = setting(
+pub const PRIVILEGED_REQUIREMENT: Setting = setting(
     "privileged",
     "Require more from privileged users",
     "These are administrators, operators, protected accounts and the members of the privileged groups.",
-    Entry::Own,
+    SettingInput::Custom,
 );

@@ -1,36 +1,36 @@
 //! The settings for the whole realm.
 
-use super::{Entry, Named, Setting, named, setting};
+use super::{Setting, SettingInput, SettingOption, named, setting};
 
-pub const ORGANISATION: &[Setting] = &[
-    setting("organisation", "Name", "Shown on every page.", Entry::Line),
+pub const ORGANISATION_SETTINGS: &[Setting] = &[
+    setting("organisation", "Name", "Shown on every page.", SettingInput::Line),
     setting(
         "session",
         "Self-service session timeout",
         "From the user's first step to the last.",
-        Entry::Seconds,
+        SettingInput::Seconds,
     ),
 ];
 
-pub const NODES: &[Setting] = &[setting(
+pub const NODE_SETTINGS: &[Setting] = &[setting(
     "certificate_life",
     "Node certificate lifetime",
     "Applies to new certificates. Each node renews its certificate after about two thirds of this time.",
-    Entry::Seconds,
+    SettingInput::Seconds,
 )];
 
-pub const MONITORING: &[Setting] = &[
+pub const MONITORING_SETTINGS: &[Setting] = &[
     setting(
         "monitors",
         "Monitors",
         "Addresses or networks that may read /status and /metrics without a token. The node's own host and the nodes of the realm always may.",
-        Entry::Lines,
+        SettingInput::Lines,
     ),
     setting(
         "logging",
         "Log levels",
         "[NODE:][COMPONENT=]LEVEL, such as debug, raft=trace or 3:sites=debug. The last one that matches applies.",
-        Entry::Lines,
+        SettingInput::Lines,
     ),
 ];
 
@@ -38,65 +38,65 @@ pub const PERSONAL_DATA: &[Setting] = &[setting(
     "personal_data",
     "User name shown on pages",
     "A hidden name shows only its first letters: Sam Smith (CORP\\SSmith) becomes S** S**** (CORP\\S*****). A display name appears only after the user has proved who they are.",
-    Entry::Choice(&[
+    SettingInput::Choice(&[
         named("shown", "The name as it was typed"),
         named("display-name", "Only the display name"),
         named("hidden", "No name"),
     ]),
 )];
 
-pub const LANGUAGES: Setting = setting(
+pub const OFFERED_LANGUAGES: Setting = setting(
     "offered",
     "Offered languages",
     "The languages of pages, emails and text messages. English is always offered. If none is named, German and Arabic are offered too.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
-pub const OWN_TEXTS: Setting = setting(
+pub const CUSTOM_TEXTS: Setting = setting(
     "texts",
     "Your own texts",
     "By language and name, in the syntax of Fluent. They replace the built-in texts of the Self-Service and Helpdesk sites.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
 pub const DAILY_TASKS: Setting = setting(
     "daily_tasks",
     "Default start time",
     "Such as 03:00 Europe/Berlin, which follows daylight saving time. 03:00 alone means UTC, and 03:00+01:00 a fixed offset. Reports, emails and the pages for users and operators use this time zone too.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
 /// The lockout settings, for users and for network addresses.
-pub const LOCKOUT: &[Setting] = &[
-    setting("threshold", "Lockout threshold", "", Entry::Number),
-    setting("duration", "Lockout duration", "", Entry::Seconds),
-    setting("reset_after", "Reset the counter after", "", Entry::Seconds),
+pub const LOCKOUT_SETTINGS: &[Setting] = &[
+    setting("threshold", "Lockout threshold", "", SettingInput::Number),
+    setting("duration", "Lockout duration", "", SettingInput::Seconds),
+    setting("reset_after", "Reset the counter after", "", SettingInput::Seconds),
 ];
 
-pub const ATTEMPTS: &[Setting] = &[
+pub const ATTEMPT_SETTINGS: &[Setting] = &[
     setting(
         "source_counts_only_failures",
         "Successful attempts do not count against an address",
         "An office that shares one address is then limited only by its failed attempts.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
     setting(
         "one_password_counter",
         "Wrong passwords never lock an account in the domain",
         "All sites share one counter for each user, which stops one short of the strictest threshold of the domains.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
     setting(
         "staff_separate_counters",
         "Strangers cannot lock staff out",
         "Their guesses stop neither passkeys and recovery codes, nor a browser that has signed in before.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
     setting(
         "staff_max_failures",
         "Turn a method of staff off after this many failures in a row",
         "10 to 1000. It stays off until they have used an administrator's passcode, except in their known browsers.",
-        Entry::NumberOrNone,
+        SettingInput::OptionalNumber,
     ),
 ];
 
@@ -105,61 +105,61 @@ pub const MIRROR_CONTAINER: Setting = setting(
     "container",
     "Storage container",
     "Its distinguished name, such as CN=_QPMStorageContainer,CN=System,DC=corp,DC=example. Its parent must exist.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 pub const MIRROR_CONNECTION: Setting =
-    setting("connection", "Domain", "The domain that contains it.", Entry::Own);
+    setting("connection", "Domain", "The domain that contains it.", SettingInput::Custom);
 
-pub const OFFLINE: &[Setting] = &[
+pub const OFFLINE_SETTINGS: &[Setting] = &[
     setting(
         "computers",
         "Groups of computers for offline reset",
         "Distinguished names in the domain of the storage container. Without any, offline reset is off. An administrator of such a computer who sees a response can test guesses of that password.",
-        Entry::Lines,
+        SettingInput::Lines,
     ),
     setting(
         "address",
         "Address for phones",
         "Where phones reach the Self-Service site, such as https://pw.example.com. Computers put it into their QR code. Without it they use the URL of a node.",
-        Entry::LineOrNone,
+        SettingInput::OptionalLine,
     ),
 ];
 
-pub const HISTORY: &[Setting] = &[setting(
+pub const HISTORY_SETTINGS: &[Setting] = &[setting(
     "retention_days",
     "History retention in days",
     "1 to 3660. Older entries, and users whom no census has found since then, are permanently deleted.",
-    Entry::Number,
+    SettingInput::Number,
 )];
 
 /// How users identify themselves.
-pub const LOGON: &[Setting] = &[setting(
+pub const LOGON_SETTINGS: &[Setting] = &[setting(
     "list_domains",
     "Show a list of domains",
     "Anyone who opens the site sees the aliases of the domains. With only one domain there is no list.",
-    Entry::Check,
+    SettingInput::Checkbox,
 )];
 
-pub const IDENTIFIER: &[Setting] = &[
+pub const IDENTIFIER_SETTINGS: &[Setting] = &[
     setting(
         "attribute",
         "Attribute that identifies users",
         "Such as mail or employeeID, in place of the logon name, UPN or email address. Its value must be different for each user, and users must not be able to change it. Users who share a value are not found. Index the attribute in the directory.",
-        Entry::Line,
+        SettingInput::Line,
     ),
     setting(
         "label",
         "Label of this attribute",
         "Users see it on the page, such as Personnel number.",
-        Entry::Line,
+        SettingInput::Line,
     ),
 ];
 
-pub const SEARCH: Setting = setting(
+pub const SEARCH_ENABLED: Setting = setting(
     "search",
     "Let users search for themselves by name or email address",
     "Anyone who opens the Self-Service site can then find out who works here and their user names. A CAPTCHA comes before each search, and each search counts as a started task. A search shows only users whom a policy serves.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
 pub const PERSON_SEARCH: &[Setting] = &[
@@ -167,12 +167,17 @@ pub const PERSON_SEARCH: &[Setting] = &[
         "most",
         "Maximum search results",
         "1 to 20. If more users match, the search shows none.",
-        Entry::Number,
+        SettingInput::Number,
     ),
-    setting("shown", "Details shown for each user", "Besides the name.", Entry::Several(SHOWN)),
+    setting(
+        "shown",
+        "Details shown for each user",
+        "Besides the name.",
+        SettingInput::MultiChoice(SEARCH_DETAIL_OPTIONS),
+    ),
 ];
 
-const SHOWN: &[Named] = &[
+const SEARCH_DETAIL_OPTIONS: &[SettingOption] = &[
     named("department", "Show the department"),
     named("title", "Show the job title"),
     named("company", "Show the company"),
@@ -182,29 +187,33 @@ const SHOWN: &[Named] = &[
 ];
 
 /// How the pages look.
-pub const LOGO: Setting =
-    setting("logo", "Logo", "PNG, JPEG or SVG, at most 200 KiB. Pages show it 32 pixels high.", Entry::Own);
+pub const LOGO: Setting = setting(
+    "logo",
+    "Logo",
+    "PNG, JPEG or SVG, at most 200 KiB. Pages show it 32 pixels high.",
+    SettingInput::Custom,
+);
 
 pub const DARK_LOGO: Setting = setting(
     "dark_logo",
     "Logo for dark pages",
     "Optional. Use it if the logo is hard to see on a dark background.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
-pub const ACCENT: &[Setting] = &[
-    setting("light", "On light pages", "A dark colour.", Entry::LineOrNone),
-    setting("dark", "On dark pages", "A light colour.", Entry::LineOrNone),
+pub const ACCENT_COLOURS: &[Setting] = &[
+    setting("light", "On light pages", "A dark colour.", SettingInput::OptionalLine),
+    setting("dark", "On dark pages", "A light colour.", SettingInput::OptionalLine),
 ];
 
-pub const FOOTER: &[Setting] = &[
-    setting("product", "Product name", "Leave empty for passquorum.", Entry::Line),
+pub const FOOTER_SETTINGS: &[Setting] = &[
+    setting("product", "Product name", "Leave empty for passquorum.", SettingInput::Line),
     setting(
         "help",
         "Help URL",
         "https://, http:// or mailto:. The link is not shown in the small window of a logon screen.",
-        Entry::Line,
+        SettingInput::Line,
     ),
-    setting("phone", "Helpdesk phone number", "At most 40 characters.", Entry::Line),
-    setting("footer", "A line of text", "At most 200 characters.", Entry::Line),
+    setting("phone", "Helpdesk phone number", "At most 40 characters.", SettingInput::Line),
+    setting("footer", "A line of text", "At most 200 characters.", SettingInput::Line),
 ];

@@ -1,14 +1,19 @@
 //! What the helpdesk may do for the users of a policy.
 
-use super::{Entry, Named, Setting, explained, named, setting};
+use super::{Setting, SettingInput, SettingOption, explained, named, setting};
 
-pub const TASKS: &[Setting] = &[
-    setting("tasks", "Individual tasks that operators may perform", "", Entry::Several(EACH_TASK)),
+pub const TASK_SETTINGS: &[Setting] = &[
+    setting(
+        "tasks",
+        "Individual tasks that operators may perform",
+        "",
+        SettingInput::MultiChoice(TASK_OPTIONS),
+    ),
     setting(
         "must_change",
         "After an operator has set a password",
         "",
-        Entry::Choice(&[
+        SettingInput::Choice(&[
             named("always", "The user must change it at the next logon"),
             named("operator-chooses", "The operator decides whether the user must change it"),
         ]),
@@ -17,17 +22,17 @@ pub const TASKS: &[Setting] = &[
         "offline",
         "Operators may reset passwords offline",
         "With a new password they get a response for the caller's computer. Name the groups of computers under General.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
     setting(
         "passcode_hours",
         "Maximum lifetime of a passcode, in hours",
         "1 to 168. Without it operators choose up to 168, and 24 is the default.",
-        Entry::NumberOrNone,
+        SettingInput::OptionalNumber,
     ),
 ];
 
-const EACH_TASK: &[Named] = &[
+const TASK_OPTIONS: &[SettingOption] = &[
     explained("unlock-profile", "Unlock self-service", "Removes the lock after too many wrong answers."),
     explained(
         "assign-passcode",
@@ -67,51 +72,51 @@ const EACH_TASK: &[Named] = &[
     ),
 ];
 
-pub const VERIFIES: Setting = setting(
+pub const VERIFICATION_REQUIRED: Setting = setting(
     "verification",
     "Operators must verify the caller first",
     "The caller answers security questions or uses a factor. Operators then cannot help users who have not registered, unless you allow another way.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
 pub const CALLER_FACTORS: Setting = setting(
     "caller_factors",
     "Factor that verifies a caller",
     "The caller reads out a code or approves a notification. If none is chosen, the policy's methods apply.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
-pub const ANOTHER_WAY: Setting = setting(
+pub const MANUAL_VERIFICATION: Setting = setting(
     "another_way",
     "Operators may verify a caller in another way",
     "They give a reason for the audit. The service cannot check it.",
-    Entry::Check,
+    SettingInput::Checkbox,
 );
 
-pub const VERIFICATION: &[Setting] = &[
+pub const VERIFICATION_SETTINGS: &[Setting] = &[
     setting(
         "from",
         "Questions for the caller",
         "",
-        Entry::Choice(&[
+        SettingInput::Choice(&[
             named("mandatory", "Mandatory questions"),
             named("helpdesk", "Helpdesk questions"),
             named("both", "Both"),
         ]),
     ),
-    HOW,
+    ANSWER_COMPARISON,
     setting(
         "questions",
         "Questions to ask the caller",
         "0 if only factors or another way verify callers.",
-        Entry::Number,
+        SettingInput::Number,
     ),
-    setting("valid_for", "A verification is valid for", "At most an hour.", Entry::Seconds),
+    setting("valid_for", "A verification is valid for", "At most an hour.", SettingInput::Seconds),
 ];
 
-pub const HOW: Setting = setting(
+pub const ANSWER_COMPARISON: Setting = setting(
     "how",
     "How the answers are compared",
     "The last two need stored answers. Answers to helpdesk questions are always stored. Answers to mandatory questions are stored only if you choose so under Security questions. An operator who sees an answer could misuse it.",
-    Entry::Own,
+    SettingInput::Custom,
 );

@@ -1,204 +1,239 @@
 //! Password policies, their rules, and connected systems. Each rule is a type with settings of its own.
 
-use super::{Entry, Named, Setting, named, setting};
+use super::{Setting, SettingInput, SettingOption, named, setting};
 
-pub const LENGTH: &[Setting] = &[
-    setting("min", "Minimum length", "", Entry::Number),
-    setting("max", "Maximum length", "At most 256.", Entry::Number),
+pub const LENGTH_RULE: &[Setting] = &[
+    setting("min", "Minimum length", "", SettingInput::Number),
+    setting("max", "Maximum length", "At most 256.", SettingInput::Number),
 ];
 
-pub const COMPLEXITY: &[Setting] = &[
+pub const COMPLEXITY_RULE: &[Setting] = &[
     setting(
         "min_kinds",
         "Character types",
         "Out of four: uppercase, lowercase, numbers and symbols.",
-        Entry::Number,
+        SettingInput::Number,
     ),
-    setting("forbid_names", "Refuse the display name and user name", "", Entry::Check),
+    setting("forbid_names", "Refuse the display name and user name", "", SettingInput::Checkbox),
 ];
 
-pub const REPETITION: &[Setting] = &[
-    setting("in_a_row", "Maximum identical characters in a row", "2 refuses AAA.", Entry::NumberOrNone),
-    setting("anywhere", "Maximum occurrences of one character", "2 refuses ABACA.", Entry::NumberOrNone),
+pub const REPETITION_RULE: &[Setting] = &[
+    setting(
+        "in_a_row",
+        "Maximum identical characters in a row",
+        "2 refuses AAA.",
+        SettingInput::OptionalNumber,
+    ),
+    setting(
+        "anywhere",
+        "Maximum occurrences of one character",
+        "2 refuses ABACA.",
+        SettingInput::OptionalNumber,
+    ),
     setting(
         "case_sensitive",
         "Repetitions: treat uppercase and lowercase letters as different",
         "",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
 ];
 
-pub const SEQUENCE: &[Setting] = &[
-    setting("longest", "Maximum sequence length", "2 refuses ABC and 321.", Entry::NumberOrNone),
+pub const SEQUENCE_RULE: &[Setting] = &[
+    setting("longest", "Maximum sequence length", "2 refuses ABC and 321.", SettingInput::OptionalNumber),
     setting(
         "case_sensitive",
         "Sequences: treat uppercase and lowercase letters as different",
         "",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
 ];
 
-pub const SYMMETRY: &[Setting] = &[
+pub const SYMMETRY_RULE: &[Setting] = &[
     setting(
         "refuse_whole",
         "Refuse palindromes",
         "These read the same backwards, such as pass8ssap.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
     setting(
         "ends",
         "Maximum characters mirrored from the start to the end",
         "2 refuses pas47sap.",
-        Entry::NumberOrNone,
+        SettingInput::OptionalNumber,
     ),
-    setting("part", "Longest palindrome inside a password", "Characters.", Entry::NumberOrNone),
+    setting("part", "Longest palindrome inside a password", "Characters.", SettingInput::OptionalNumber),
     setting(
         "case_sensitive",
         "Palindromes: treat uppercase and lowercase letters as different",
         "",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
 ];
 
-pub const WORDS: Setting = setting(
+pub const REFUSED_WORDS: Setting = setting(
     "words",
     "Words to refuse",
     "At most 5000 words of 3 to 50 characters. Uppercase and lowercase letters are treated alike.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
-pub const DICTIONARY: &[Setting] = &[ANYWHERE];
+pub const DICTIONARY_RULE: &[Setting] = &[MATCH_ANYWHERE];
 
-const ANYWHERE: Setting = setting(
+const MATCH_ANYWHERE: Setting = setting(
     "anywhere",
     "Refuse these words anywhere in a password",
     "Otherwise only a password that is exactly one of these words is refused.",
-    Entry::Check,
+    SettingInput::Checkbox,
 );
 
-pub const PROPERTIES: &[Setting] =
-    &[setting("properties", "Details of the user to refuse", "", Entry::Several(USER)), SHORTEST];
+pub const USER_PROPERTY_RULE: &[Setting] = &[
+    setting(
+        "properties",
+        "Details of the user to refuse",
+        "",
+        SettingInput::MultiChoice(USER_PROPERTY_OPTIONS),
+    ),
+    MIN_PART_LEN,
+];
 
-const SHORTEST: Setting = setting(
+const MIN_PART_LEN: Setting = setting(
     "shortest",
     "Shortest part to refuse",
     "Characters. Names and addresses are split at every character that is not a letter or a digit.",
-    Entry::Number,
+    SettingInput::Number,
 );
 
-const USER: &[Named] = &[
+const USER_PROPERTY_OPTIONS: &[SettingOption] = &[
     named("account-name", "Refuse parts of the account name"),
     named("display-name", "Refuse parts of the display name"),
     named("principal-name", "Refuse parts of the principal name"),
     named("mail", "Refuse parts of the email address"),
 ];
 
-pub const POLICY: &[Setting] =
-    &[setting("name", "Name", "", Entry::Line), setting("mode", "State", "", Entry::Choice(MODES))];
+pub const POLICY_SETTINGS: &[Setting] = &[
+    setting("name", "Name", "", SettingInput::Line),
+    setting("mode", "State", "", SettingInput::Choice(MODE_OPTIONS)),
+];
 
-const MODES: &[Named] = &[
+const MODE_OPTIONS: &[SettingOption] = &[
     named("off", "Off"),
     named("shadow", "Shadow mode: only record what it would refuse"),
     named("on", "On"),
 ];
 
-pub const OUS: Setting = setting(
+pub const SCOPE_OUS: Setting = setting(
     "ous",
     "Below one of these OUs",
     "Without OUs, the members of the groups count wherever they are.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
-pub const GROUPS: Setting = setting(
+pub const SCOPE_GROUPS: Setting = setting(
     "groups",
     "And in one of these groups",
     "Nested members count. Without groups, all users below the OUs count. Without both, the whole domain counts.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
 pub const SITES_ONLY: Setting = setting(
     "sites_only",
     "At the sites only",
     "Otherwise domain controllers that get the rules enforce it too.",
-    Entry::Check,
+    SettingInput::Checkbox,
 );
 
-pub const TEXT: Setting = setting("text", "Custom text", "Shown instead of the built-in text.", Entry::Line);
+pub const CUSTOM_TEXT: Setting =
+    setting("text", "Custom text", "Shown instead of the built-in text.", SettingInput::Line);
 
-pub const MESSAGE: Setting =
-    setting("text", "Message", "Users read it below the rules. It checks nothing.", Entry::Own);
+pub const CUSTOM_MESSAGE: Setting =
+    setting("text", "Message", "Users read it below the rules. It checks nothing.", SettingInput::Custom);
 
 pub const HIDES_RULES: Setting = setting(
     "hides_rules",
     "Show the message instead of the rules",
     "Users then read only the message, also when a password is refused.",
-    Entry::Check,
+    SettingInput::Checkbox,
 );
 
-pub const REQUIRED: &[Setting] = &[
-    setting("capitals", "Minimum uppercase letters", "", Entry::NumberOrNone),
-    setting("small", "Minimum lowercase letters", "", Entry::NumberOrNone),
-    setting("letters", "Minimum letters", "", Entry::NumberOrNone),
-    setting("digits", "Minimum numbers", "", Entry::NumberOrNone),
-    setting("others", "Minimum symbols", "Neither letters nor digits.", Entry::NumberOrNone),
-    setting("different", "Minimum unique characters", "", Entry::NumberOrNone),
-    setting("characters", "List of required characters", "Without separators, such as !?#", Entry::Line),
+pub const REQUIRED_CHARS_RULE: &[Setting] = &[
+    setting("capitals", "Minimum uppercase letters", "", SettingInput::OptionalNumber),
+    setting("small", "Minimum lowercase letters", "", SettingInput::OptionalNumber),
+    setting("letters", "Minimum letters", "", SettingInput::OptionalNumber),
+    setting("digits", "Minimum numbers", "", SettingInput::OptionalNumber),
+    setting("others", "Minimum symbols", "Neither letters nor digits.", SettingInput::OptionalNumber),
+    setting("different", "Minimum unique characters", "", SettingInput::OptionalNumber),
+    setting(
+        "characters",
+        "List of required characters",
+        "Without separators, such as !?#",
+        SettingInput::Line,
+    ),
     setting(
         "of_characters",
         "Minimum characters from that list",
         "One, if it is not set.",
-        Entry::NumberOrNone,
+        SettingInput::OptionalNumber,
     ),
 ];
 
-pub const DISALLOWED: &[Setting] = &[
-    setting("capitals", "Refuse uppercase letters", "", Entry::Check),
-    setting("small", "Refuse lowercase letters", "", Entry::Check),
-    setting("digits", "Refuse digits", "", Entry::Check),
-    setting("others", "Refuse symbols", "", Entry::Check),
-    setting("spaces", "Refuse spaces", "", Entry::Check),
+pub const DISALLOWED_CHARS_RULE: &[Setting] = &[
+    setting("capitals", "Refuse uppercase letters", "", SettingInput::Checkbox),
+    setting("small", "Refuse lowercase letters", "", SettingInput::Checkbox),
+    setting("digits", "Refuse digits", "", SettingInput::Checkbox),
+    setting("others", "Refuse symbols", "", SettingInput::Checkbox),
+    setting("spaces", "Refuse spaces", "", SettingInput::Checkbox),
     setting(
         "non_ascii",
         "Refuse characters outside ASCII",
         "Such as ä and €, which many keyboards lack.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
-    setting("characters", "List of refused characters", "Without separators, such as <>&", Entry::Line),
+    setting(
+        "characters",
+        "List of refused characters",
+        "Without separators, such as <>&",
+        SettingInput::Line,
+    ),
     setting(
         "tolerated",
         "Tolerated characters",
         "This many of each type, and from the list, are accepted.",
-        Entry::Number,
+        SettingInput::Number,
     ),
 ];
 
-pub const KEYBOARD: &[Setting] = &[
-    setting("longest", "Maximum adjacent keys", "3 refuses qwer and 1qaz.", Entry::Number),
-    setting("layouts", "Keyboards", "", Entry::Several(LAYOUTS)),
+pub const KEYBOARD_RULE: &[Setting] = &[
+    setting("longest", "Maximum adjacent keys", "3 refuses qwer and 1qaz.", SettingInput::Number),
+    setting("layouts", "Keyboards", "", SettingInput::MultiChoice(LAYOUT_OPTIONS)),
 ];
 
-const LAYOUTS: &[Named] = &[
+const LAYOUT_OPTIONS: &[SettingOption] = &[
     named("qwerty", "On QWERTY keyboards (United States)"),
     named("qwertz", "On QWERTZ keyboards (Germany)"),
     named("azerty", "On AZERTY keyboards (France)"),
 ];
 
-const REVERSED: Setting = setting("reversed", "Also when written backwards", "", Entry::Check);
-const SUBSTITUTIONS: Setting =
-    setting("substitutions", "Also with character substitutions", "Such as p@ssw0rd.", Entry::Check);
+const MATCH_REVERSED: Setting =
+    setting("reversed", "Also when written backwards", "", SettingInput::Checkbox);
+const MATCH_SUBSTITUTIONS: Setting = setting(
+    "substitutions",
+    "Also with character substitutions",
+    "Such as p@ssw0rd.",
+    SettingInput::Checkbox,
+);
 
 pub const WORD_RULE: &[Setting] = &[
-    Setting { entry: Entry::Lines, ..WORDS },
-    setting("lists", "Word lists to refuse", "By their names.", Entry::Lines),
+    Setting { entry: SettingInput::Lines, ..REFUSED_WORDS },
+    setting("lists", "Word lists to refuse", "By their names.", SettingInput::Lines),
     setting(
         "beginning",
         "Maximum leading characters of a word",
         "5 accepts passw and refuses passwo. Otherwise only whole words count.",
-        Entry::NumberOrNone,
+        SettingInput::OptionalNumber,
     ),
-    ANYWHERE,
-    REVERSED,
-    SUBSTITUTIONS,
+    MATCH_ANYWHERE,
+    MATCH_REVERSED,
+    MATCH_SUBSTITUTIONS,
 ];
 
 pub const ATTRIBUTE_RULE: &[Setting] = &[
@@ -206,67 +241,72 @@ pub const ATTRIBUTE_RULE: &[Setting] = &[
         "attributes",
         "Attributes to refuse",
         "LDAP names of any attributes that the access account may read, such as sn or telephoneNumber.",
-        Entry::Lines,
+        SettingInput::Lines,
     ),
-    SHORTEST,
-    REVERSED,
-    SUBSTITUTIONS,
+    MIN_PART_LEN,
+    MATCH_REVERSED,
+    MATCH_SUBSTITUTIONS,
 ];
 
-pub const SIMILARITY: &[Setting] = &[setting(
+pub const SIMILARITY_RULE: &[Setting] = &[setting(
     "longest",
     "Maximum consecutive characters from the current password",
     "Forwards or backwards. A reset does not know the current password, so this applies only to changes.",
-    Entry::Number,
+    SettingInput::Number,
 )];
 
-pub const HISTORY: &[Setting] = &[setting(
+pub const HISTORY_RULE: &[Setting] = &[setting(
     "remembered",
     "Previous passwords to refuse",
     "At most 50. The realm knows only those that were set at its sites.",
-    Entry::Number,
+    SettingInput::Number,
 )];
 
-pub const AGE: &[Setting] = &[
+pub const AGE_RULE: &[Setting] = &[
     setting(
         "least_days",
         "Days before a user may change it",
         "A reset is always possible.",
-        Entry::NumberOrNone,
+        SettingInput::OptionalNumber,
     ),
     setting(
         "most_days",
         "Days until a user must change it",
         "A daily task then makes the domain require a change. It does so at once for all older passwords.",
-        Entry::NumberOrNone,
+        SettingInput::OptionalNumber,
     ),
 ];
 
-pub const BY_LENGTH: Setting = setting(
+pub const MAX_AGE_BY_LENGTH: Setting = setting(
     "by_length",
     "More days for longer passwords",
     "A length with its days. The realm knows the length only of passwords that were set at its sites.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
-pub const CONTAINER: Setting = setting(
+pub const RULES_CONTAINER: Setting = setting(
     "container",
     "Object that holds the rules",
     "Such as CN=passquorum-rules,CN=One Identity,CN=System,DC=corp,DC=example. The leader creates it; its parent must exist.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
-pub const CONTROLLERS: &[Setting] = &[
-    setting("on_failure", "When a controller cannot use its rules", "", Entry::Choice(FAILURES)),
+pub const CONTROLLER_SETTINGS: &[Setting] = &[
+    setting(
+        "on_failure",
+        "When a controller cannot use its rules",
+        "",
+        SettingInput::Choice(FAILURE_MODE_OPTIONS),
+    ),
     setting(
         "without_proof",
         "Do not ask the controllers for a proof",
         "The proof needs NTLM and the RPC ports. Without it, only the agents' reports are known.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
 ];
 
-const FAILURES: &[Named] = &[
+const FAILURE_MODE_OPTIONS: &[SettingOption] = &[
     named("open", "Accept what the domain's own rules accept"),
     named("closed", "Refuse every password of a user"),
 ];
@@ -275,20 +315,20 @@ pub const SYSTEM_NAME: Setting = setting(
     "name",
     "Name",
     "For policies and commands: up to 32 lowercase letters, digits and underscores.",
-    Entry::Line,
+    SettingInput::Line,
 );
 
-pub const SYSTEM: &[Setting] = &[
-    setting("label", "Label", "What users call the system.", Entry::Line),
+pub const SYSTEM_SETTINGS: &[Setting] = &[
+    setting("label", "Label", "What users call the system.", SettingInput::Line),
     setting(
         "user_attribute",
         "Attribute of the user",
         "Its value in the user's own directory finds the account. Users must not be able to write it.",
-        Entry::Choice(IDENTIFYING),
+        SettingInput::Choice(USER_ATTRIBUTE_OPTIONS),
     ),
 ];
 
-const IDENTIFYING: &[Named] = &[
+const USER_ATTRIBUTE_OPTIONS: &[SettingOption] = &[
     named("account-name", "Account name"),
     named("principal-name", "User principal name"),
     named("mail", "Email address"),
@@ -296,34 +336,38 @@ const IDENTIFYING: &[Named] = &[
     named("employee-number", "Employee number"),
 ];
 
-pub const SYSTEM_CONNECTION: Setting =
-    setting("connection", "Connection", "Its access account needs the right to reset passwords.", Entry::Own);
+pub const SYSTEM_CONNECTION: Setting = setting(
+    "connection",
+    "Connection",
+    "Its access account needs the right to reset passwords.",
+    SettingInput::Custom,
+);
 
 const ACCOUNT_ATTRIBUTE: Setting = setting(
     "attribute",
     "Attribute of the account",
     "Exactly one account in the system must have the user's value in it.",
-    Entry::Choice(IDENTIFYING),
+    SettingInput::Choice(USER_ATTRIBUTE_OPTIONS),
 );
 
 const EXCLUDED_GROUPS: Setting = setting(
     "excluded_groups",
     "Excluded groups",
     "Distinguished names. Their members never get a password; nested members count. Name the groups of administrators.",
-    Entry::Lines,
+    SettingInput::Lines,
 );
 
 pub const LDAP_TARGET: &[Setting] = &[ACCOUNT_ATTRIBUTE, EXCLUDED_GROUPS];
 
 pub const SCIM_URL: Setting =
-    setting("url", "Base URL", "Without /Users, such as https://scim.example.com/v2.", Entry::Line);
+    setting("url", "Base URL", "Without /Users, such as https://scim.example.com/v2.", SettingInput::Line);
 
 pub const SCIM_TOKEN: Setting =
-    setting("token", "Bearer token", "It is stored for this URL only.", Entry::Own);
+    setting("token", "Bearer token", "It is stored for this URL only.", SettingInput::Custom);
 
 pub const SCIM_TARGET: &[Setting] = &[
     Setting {
-        entry: Entry::Choice(&[named("userName", "User name"), named("externalId", "External ID")]),
+        entry: SettingInput::Choice(&[named("userName", "User name"), named("externalId", "External ID")]),
         ..ACCOUNT_ATTRIBUTE
     },
     Setting {
@@ -334,6 +378,6 @@ pub const SCIM_TARGET: &[Setting] = &[
         "authorities",
         "Trusted CAs",
         "PEM certificates of the CAs that sign the service's certificate. Without them, those that the node's operating system trusts.",
-        Entry::Block,
+        SettingInput::Block,
     ),
 ];

@@ -1,57 +1,58 @@
 //! A management policy, apart from its workflows, password rules and helpdesk.
 
-use super::{Entry, Setting, setting};
+use super::{Setting, SettingInput, setting};
 
-pub const POLICY: &[Setting] = &[setting("name", "Name", "1 to 100 characters.", Entry::Line)];
+pub const POLICY_SETTINGS: &[Setting] =
+    &[setting("name", "Name", "1 to 100 characters.", SettingInput::Line)];
 
 pub const CONNECTED_SYSTEMS: Setting = setting(
     "connected_systems",
     "Connected systems",
     "After a reset or change, these systems get the same password.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
 pub const OFFERED_METHODS: Setting = setting(
     "offered",
     "Offered methods",
     "Users register these, and prove who they are with them.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
 pub const QUESTIONS_UNTIL: Setting = setting(
     "questions_until",
     "If questions are no longer offered, they still work until",
     "A date such as 2027-03-31, in UTC. Until its end a user who never had a factor may use them, and must register a method in the same task. After it they need a passcode. Without a date they need one at once.",
-    Entry::LineOrNone,
+    SettingInput::OptionalLine,
 );
 
-pub const SAFEGUARDS: &[Setting] = &[
+pub const SAFEGUARD_SETTINGS: &[Setting] = &[
     setting(
         "require_notification",
         "No reset unless the user can be notified",
         "This requires a mail server, Notify the user, and an email address in the directory.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
     setting(
         "exclude_protected",
         "Exclude accounts that the domain protects",
         "These are members of Domain Admins and similar groups, accounts with adminCount 1, and members of the protected groups of the connection.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
 ];
 
-pub const GUESSES: &[Setting] = &[
+pub const GUESS_LIMIT_SETTINGS: &[Setting] = &[
     setting(
         "separate_counters",
         "Strangers cannot lock users out",
         "Their guesses stop neither passkeys, recovery codes and passcodes, nor a browser in which the user has succeeded before.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
     setting(
         "max_failures",
         "Turn a method off after this many failures in a row",
         "10 to 1000. It stays off until the user has used a passcode, except in their known browsers.",
-        Entry::NumberOrNone,
+        SettingInput::OptionalNumber,
     ),
 ];
 
@@ -59,7 +60,7 @@ pub const PROTECTED_GROUPS: Setting = setting(
     "protected_groups",
     "Exceptions",
     "Protected accounts in these groups are served if they are in the policy's scope. All members count as privileged.",
-    Entry::Own,
+    SettingInput::Custom,
 );
 
 pub const FIRST_PASSWORD: &[Setting] = &[
@@ -67,70 +68,85 @@ pub const FIRST_PASSWORD: &[Setting] = &[
         "enabled",
         "New employees can get a link for their first password",
         "A token with the scope first-password sends it, or an operator if the Helpdesk tab allows that task.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
     setting(
         "max_account_days",
         "Maximum age of the account, in days",
         "1 to 180. The account must also never have logged on, and have no method.",
-        Entry::Number,
+        SettingInput::Number,
     ),
-    setting("valid_days", "Days for which a link is valid", "1 to 14.", Entry::Number),
+    setting("valid_days", "Days for which a link is valid", "1 to 14.", SettingInput::Number),
     setting(
         "provider",
         "Provider for links to phones",
         "The name of a provider of text messages on the Factors page. Without it links go by email only.",
-        Entry::LineOrNone,
+        SettingInput::OptionalLine,
     ),
     setting(
         "address",
         "Address in the link",
         "Where new employees reach the Self-Service site from home, such as https://pw.example.com. Without it the link has the URL of a node.",
-        Entry::LineOrNone,
+        SettingInput::OptionalLine,
     ),
 ];
 
 /// Who gets a mail when a task has ended.
-pub const NOTICES: &[Setting] = &[
-    setting("user", "Notify the user", "At the email address in the directory.", Entry::Check),
+pub const NOTIFICATION_SETTINGS: &[Setting] = &[
+    setting("user", "Notify the user", "At the email address in the directory.", SettingInput::Checkbox),
     setting(
         "administrators",
         "Notify the administrators",
         "At the addresses in the email settings.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
 ];
 
-pub const QUESTIONS: &[Setting] = &[
-    setting("optional_to_register", "Optional questions to choose", "From the question list.", Entry::Number),
+pub const QUESTION_SETTINGS: &[Setting] = &[
+    setting(
+        "optional_to_register",
+        "Optional questions to choose",
+        "From the question list.",
+        SettingInput::Number,
+    ),
     setting(
         "user_defined_to_register",
         "Own questions to write",
         "Shown to anyone who enters the user name, so it reveals who has registered. 0 avoids this.",
-        Entry::Number,
+        SettingInput::Number,
     ),
-    setting("min_question_length", "Minimum length of a user's own question", "Characters.", Entry::Number),
-    setting("min_answer_length", "Minimum answer length", "Characters.", Entry::Number),
-    setting("reject_same_answer", "Refuse the same answer to two questions", "", Entry::Check),
-    setting("reject_answer_in_question", "Refuse an answer that its question contains", "", Entry::Check),
+    setting(
+        "min_question_length",
+        "Minimum length of a user's own question",
+        "Characters.",
+        SettingInput::Number,
+    ),
+    setting("min_answer_length", "Minimum answer length", "Characters.", SettingInput::Number),
+    setting("reject_same_answer", "Refuse the same answer to two questions", "", SettingInput::Checkbox),
+    setting(
+        "reject_answer_in_question",
+        "Refuse an answer that its question contains",
+        "",
+        SettingInput::Checkbox,
+    ),
     setting(
         "keep_mandatory_answers",
         "Store the answers to mandatory questions for the helpdesk",
         "Operators can then see these answers, or ask the caller for single characters. If a task asks for nothing but these answers, an operator who has seen them could reset the password. Helpdesk questions are safer. Users are informed and must register again. If you turn this off later, they must register again wherever a task asks for nothing else.",
-        Entry::Check,
+        SettingInput::Checkbox,
     ),
 ];
 
 /// Whom a policy invites and reminds.
-pub const REGISTRATION: Setting = setting(
+pub const REGISTRATION_REMINDER: Setting = setting(
     "registration",
     "Invite users to register or to update their questions",
     "Sends one invitation to each user who has not registered, or whose questions no longer meet the policy.",
-    Entry::Own,
+    SettingInput::Custom,
 );
-pub const PASSWORD_EXPIRY: Setting = setting(
+pub const EXPIRY_REMINDER: Setting = setting(
     "password_expiry",
     "Remind users to change their password",
     "The password rules of the domain decide when a password expires. Fine-grained password policies count too.",
-    Entry::Own,
+    SettingInput::Custom,
 );

@@ -1,9 +1,9 @@
 //! The settings of reports.
 
-use super::{Entry, Named, Setting, named, setting};
+use super::{Setting, SettingInput, SettingOption, named, setting};
 use passquorum_domain::config::ReportKind;
 
-const REPORTS: [Named; ReportKind::ALL.len()] = {
+const REPORT_OPTIONS: [SettingOption; ReportKind::ALL.len()] = {
     let mut all = [named("", ""); ReportKind::ALL.len()];
     let mut kinds = ReportKind::ALL.as_slice();
     let mut rest = all.as_mut_slice();
@@ -14,30 +14,30 @@ const REPORTS: [Named; ReportKind::ALL.len()] = {
     all
 };
 
-pub const MAILED: &[Setting] = &[
+pub const EMAILED_REPORTS: &[Setting] = &[
     setting(
         "mailed",
         "Reports to email",
         "An email has the first 50 rows of its report at most, and a link to the rest.",
-        Entry::Several(&REPORTS),
+        SettingInput::MultiChoice(&REPORT_OPTIONS),
     ),
     setting(
         "recipients",
         "Recipients of reports",
         "At most 10 email addresses. They get names of users without signing in.",
-        Entry::Lines,
+        SettingInput::Lines,
     ),
     setting(
         "days",
         "Days that an emailed report covers",
         "The days before the day of the email. For expiring passwords, the days from that day on.",
-        Entry::Number,
+        SettingInput::Number,
     ),
 ];
 
-pub const ALLOWANCE: &[Setting] = &[setting(
+pub const ALLOWANCE_SETTINGS: &[Setting] = &[setting(
     "allowance",
     "Allowance of managed users",
     "The number of users that your licence or budget covers. With more, administrators see a warning after each sign-in. Nothing is blocked.",
-    Entry::NumberOrNone,
+    SettingInput::OptionalNumber,
 )];

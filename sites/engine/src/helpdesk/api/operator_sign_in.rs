@@ -1,17 +1,17 @@
 //! Signs an operator in through a program: the password, and a second factor if their role needs one.
 
 use crate::app::App;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::helpdesk::person_status::Offered;
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::helpdesk::person_status::MethodOption;
 use crate::locale::{Texts, text};
 use crate::self_service::refusal::ApiRefusal;
 use crate::self_service::step_json::StepJson;
 use crate::staff::sign_in::{
-    self, Admission, FactorOutcome, FactorPage, OTHER_FACTOR, PendingSignIn, SigningIn,
+    self, FactorOutcome, FactorPage, OTHER_FACTOR, PendingSignIn, SignInContext, SignInDecision,
 };
-use crate::visitor::session::{KeptRun, OperatorSession, STAFF_SESSION, SealedCookie};
-use crate::visitor::{Form, Visitor};
+use crate::visitor::session::{OperatorSession, STAFF_SESSION_TTL, SealedCookie, SealedRun};
+use crate::visitor::{FormData, Visitor};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::language::Language;
@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct SignIn {
+pub struct SignInRequest {
     name: String,
     password: String,
     /// The language of the texts for the operator.
@@ -31,7 +31,7 @@ pub struct SignIn {
 
 /// A session, which the program has to keep.
 #[derive(Serialize)]
-pub struct SignedIn {
+pub struct SessionResponse {
     session: String,
     until: Timestamp,
     display_name: String,
@@ -50,19 +50,23 @@ pub struct FactorRequest {
 
 #[derive(Serialize)]
 #[serde(untagged)]
-pub enum FactorTurn {
-    SignedIn(SignedIn),
-    Step { run: String, step: StepJson, other_methods: Vec<Offered> },
+pub enum SignInResponse {
+    SignedIn(SessionResponse),
+    Step { run: String, step: StepJson, other_methods: Vec<MethodOption> },
 }
 
 /// An operator who needs a second factor is refused, as programs of earlier releases expect. The refusal has the run for it.
-pub async fn sign_in(app: &App, visitor: &Visitor, typed: SignIn) -> Result<SignedIn, ApiRefusal> {
-    let SignIn { name, password, language } = typed;
+pub async fn sign_in(
+    app: &App,
+    visitor: &Visitor,
+    typed: SignInRequest,
+) -> Result<SessionResponse, ApiRefusal> {
+    let SignInRequest { name, password, language } = typed;
     let ports = &app.ports;
     let texts = app.texts_in(language.as_ref());
-    let refusal = |failure: Failure| ApiRefusal::of(&failure, visitor.request(), &texts, ports.now());
-    let form = Form::from(vec![("name".to_owned(), name), ("password".to_owned(), password)]);
-    let mut problems = Problems::default();
+    let refusal = |failure: AppError| ApiRefusal::of(&failure, visitor.request(), &texts, ports.now());
+    let form = FormData::from(vec![("name".to_owned(), name), ("password".to_owned(), password)]);
+    let mut problems = FieldErrors::default();
     let Some(typed) = sign_in::credentials(&form, &mut problems) else {
         return Err(ApiRefusal::to_mend(ErrorCode::BadInput, &problems, &texts));
     };
@@ -72,15 +76,15 @@ pub async fn sign_in(app: &App, visitor: &Visitor, typed: SignIn) -> Result<Sign
         _ => failure,
     });
     match admission.map_err(refusal)? {
-        Admission::Session(staff) => {
+        SignInDecision::Session(staff) => {
             let session = OperatorSession { staff: *staff, language }.seal(ports, visitor.browser());
             session.and_then(|session| signed_in(app, visitor, session)).map_err(refusal)
         }
-        Admission::Pending(mut pending) => {
+        SignInDecision::Pending(mut pending) => {
             pending.language = language;
-            let signing_in = SigningIn { app, visitor: visitor.clone(), texts: texts.clone() };
+            let signing_in = SignInContext { app, visitor: visitor.clone(), texts: texts.clone() };
             let pending = signing_in.begin(*pending, None).await.map_err(refusal)?;
-            let run = Some(KeptRun(pending.seal(ports, visitor.browser()).map_err(refusal)?));
+            let run = Some(SealedRun(pending.seal(ports, visitor.browser()).map_err(refusal)?));
             Err(ApiRefusal { run, ..refusal(needs_second_factor()) })
         }
     }
@@ -90,24 +94,25 @@ pub async fn pass_factor(
     app: &App,
     visitor: &Visitor,
     request: FactorRequest,
-) -> Result<FactorTurn, ApiRefusal> {
+) -> Result<SignInResponse, ApiRefusal> {
     let FactorRequest { run, fields, method } = request;
     let ports = &app.ports;
     let refusal_in =
-        |texts: &Texts, failure: Failure| ApiRefusal::of(&failure, visitor.request(), texts, ports.now());
+        |texts: &Texts, failure: AppError| ApiRefusal::of(&failure, visitor.request(), texts, ports.now());
     let mut pending = PendingSignIn::open(ports, visitor.browser(), &run, Site::Helpdesk)
         .map_err(|failure| refusal_in(&Texts::english(), failure))?;
     let signing_in =
-        SigningIn { app, visitor: visitor.clone(), texts: app.texts_in(pending.language.as_ref()) };
+        SignInContext { app, visitor: visitor.clone(), texts: app.texts_in(pending.language.as_ref()) };
     let refusal = |failure| refusal_in(&signing_in.texts, failure);
     if fields.is_some() || method.is_some() {
-        let form = Form::from(fields.into_iter().flatten().collect::<Vec<_>>()).with(OTHER_FACTOR, method);
+        let form =
+            FormData::from(fields.into_iter().flatten().collect::<Vec<_>>()).with(OTHER_FACTOR, method);
         pending = match app.with_fixed_timing(signing_in.submit(pending, &form)).await.map_err(refusal)? {
             FactorOutcome::Session(session) => {
-                return signed_in(app, visitor, session).map(FactorTurn::SignedIn).map_err(refusal);
+                return signed_in(app, visitor, session).map(SignInResponse::SignedIn).map_err(refusal);
             }
-            FactorOutcome::Wrong(next, problems) => {
-                let run = Some(KeptRun(next.seal(ports, visitor.browser()).map_err(refusal)?));
+            FactorOutcome::Rejected(next, problems) => {
+                let run = Some(SealedRun(next.seal(ports, visitor.browser()).map_err(refusal)?));
                 let wrong = ApiRefusal::to_mend(ErrorCode::WrongCredentials, &problems, &signing_in.texts);
                 return Err(ApiRefusal { run, ..wrong });
             }
@@ -115,23 +120,23 @@ pub async fn pass_factor(
         };
     }
     let FactorPage { form, others, .. } = signing_in.page(&pending).await.map_err(refusal)?;
-    let other_methods = others.into_iter().map(|(method, label)| Offered { method, label }).collect();
-    Ok(FactorTurn::Step {
+    let other_methods = others.into_iter().map(|(method, label)| MethodOption { method, label }).collect();
+    Ok(SignInResponse::Step {
         run: pending.seal(ports, visitor.browser()).map_err(refusal)?,
         step: form.into(),
         other_methods,
     })
 }
 
-fn signed_in(app: &App, visitor: &Visitor, session: String) -> Result<SignedIn, Failure> {
+fn signed_in(app: &App, visitor: &Visitor, session: String) -> Result<SessionResponse, AppError> {
     let opened: Option<OperatorSession> =
         SealedCookie::Operator.open(&app.ports, visitor.browser(), &session);
-    let staff = opened.ok_or_else(|| Failure::new(ErrorCode::SessionExpired))?.staff;
+    let staff = opened.ok_or_else(|| AppError::new(ErrorCode::SessionExpired))?.staff;
     let began = staff.proof.map_or_else(|| app.ports.now(), |proof| proof.at);
-    Ok(SignedIn { session, until: began.plus(STAFF_SESSION), display_name: staff.display_name })
+    Ok(SessionResponse { session, until: began.plus(STAFF_SESSION_TTL), display_name: staff.display_name })
 }
 
-pub(super) fn needs_second_factor() -> Failure {
+pub(super) fn needs_second_factor() -> AppError {
     let why = "Operators need a second factor. Sign in, and send the run of the answer to /api/v1/helpdesk/sign-in/factor.";
-    Failure::new(ErrorCode::Forbidden).saying(why)
+    AppError::new(ErrorCode::Forbidden).saying(why)
 }

@@ -2,11 +2,11 @@
 
 use super::HISTORY_TIMEOUT;
 use crate::audit::audit_text;
-use crate::locale::{Key, Message};
+use crate::locale::{Message, MessageKey};
 use crate::ports::Ports;
 use passquorum_domain::config::PersonalData;
-use passquorum_domain::ports::history::Entry;
-use passquorum_domain::state::State;
+use passquorum_domain::ports::history::HistoryEntry;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::types::ids::KeyedHash;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,7 +16,12 @@ pub struct OperatorNames(BTreeMap<KeyedHash, String>);
 impl OperatorNames {
     /// Finds names for the actors and subjects of these entries: an operator's display name in the notes of their tasks, or else the
     /// logon name in the census, or else the name with which the person last proved who they are.
-    pub async fn of(ports: &Ports, state: &State, entries: &[&Entry], shown: PersonalData) -> Self {
+    pub async fn of(
+        ports: &Ports,
+        state: &RealmState,
+        entries: &[&HistoryEntry],
+        shown: PersonalData,
+    ) -> Self {
         let mut names = BTreeMap::new();
         for (operator, name) in entries.iter().filter_map(|entry| operator_in(entry)) {
             names.entry(operator).or_insert_with(|| shown.display_name(name).into_owned());
@@ -79,20 +84,20 @@ impl OperatorNames {
 }
 
 /// The kind of an actor, in words.
-pub(super) fn role(actor: &Actor) -> Key {
+pub(super) fn role(actor: &Actor) -> MessageKey {
     match actor {
-        Actor::User(_) => Key("who-user"),
-        Actor::Helpdesk(_) => Key("who-operator"),
-        Actor::Administrator(_) | Actor::LocalOperator(_) => Key("who-administrator"),
-        Actor::ApiToken(_) | Actor::JoinToken(_) => Key("who-program"),
-        Actor::Realm => Key("who-service"),
-        Actor::Anonymous => Key("who-visitor"),
+        Actor::User(_) => MessageKey("who-user"),
+        Actor::Helpdesk(_) => MessageKey("who-operator"),
+        Actor::Administrator(_) | Actor::LocalOperator(_) => MessageKey("who-administrator"),
+        Actor::ApiToken(_) | Actor::JoinToken(_) => MessageKey("who-program"),
+        Actor::Realm => MessageKey("who-service"),
+        Actor::Anonymous => MessageKey("who-visitor"),
     }
 }
 
 /// The operator of a task and their display name, from a note that begins as `Desk::note` writes it. A logon name has no comma, so
 /// nothing that somebody typed stands before the name.
-fn operator_in(entry: &Entry) -> Option<(KeyedHash, &str)> {
+fn operator_in(entry: &HistoryEntry) -> Option<(KeyedHash, &str)> {
     let Actor::Helpdesk(operator) = entry.actor else { return None };
     entry.subject.filter(|subject| *subject != operator)?;
     let (_, rest) = entry.note.as_deref()?.split_once(", by ")?;

@@ -1,21 +1,21 @@
 //! Finds how a provider reaches a user: by the registered number, by a number of the directory, or by an account.
 
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::methods::{FactorOwner, credentials};
 use crate::ports::Ports;
 use passquorum_domain::authentication::credential::CredentialKind;
-use passquorum_domain::config::factors::{Parameter, Provider};
+use passquorum_domain::config::factors::{MessageProvider, ProviderParameter};
 use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::workflow::UserAttribute;
 use passquorum_domain::types::ids::CredentialId;
 use passquorum_factors::phone::PhoneNumber;
-use passquorum_factors::provider::Values;
+use passquorum_factors::provider::ProviderVariables;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default, Serialize, Deserialize)]
-pub(crate) struct Recipient {
-    pub(crate) values: Values,
+pub(crate) struct ProviderRecipient {
+    pub(crate) values: ProviderVariables,
     /// The number in the form to store.
     pub(crate) number: Option<String>,
     pub(crate) masked: Option<String>,
@@ -24,16 +24,16 @@ pub(crate) struct Recipient {
 }
 
 /// It owns what it needs, so that the directory can be asked in the background.
-pub(super) struct Lookup {
+pub(super) struct RecipientLookup {
     ports: Ports,
-    provider: Provider,
+    provider: MessageProvider,
     user: Option<UserRef>,
     /// The number that takes the place of those in the directory.
     pub(super) own: Option<(Option<CredentialId>, String)>,
 }
 
-impl Lookup {
-    pub(super) async fn of(owner: FactorOwner<'_>, provider: &Provider) -> Result<Self, Failure> {
+impl RecipientLookup {
+    pub(super) async fn of(owner: FactorOwner<'_>, provider: &MessageProvider) -> Result<Self, AppError> {
         let ports = owner.ports.clone();
         let state = ports.current().await?;
         let registered =
@@ -48,11 +48,11 @@ impl Lookup {
     }
 
     /// The recipient, or why there is none.
-    pub(super) async fn recipient(self) -> Result<Result<Recipient, String>, Failure> {
+    pub(super) async fn recipient(self) -> Result<Result<ProviderRecipient, String>, AppError> {
         let provider = &self.provider;
         let mut wanted = BTreeSet::new();
         let Some(user) = &self.user else { return Ok(Err("the name is unknown".to_owned())) };
-        wanted.extend(provider.uses(Parameter::Account).then_some(provider.user_attribute));
+        wanted.extend(provider.uses(ProviderParameter::Account).then_some(provider.user_attribute));
         wanted.extend(provider.phone_attributes.iter().filter(|_| self.own.is_none()));
         let mut found = BTreeMap::new();
         if !wanted.is_empty() {
@@ -61,16 +61,16 @@ impl Lookup {
         Ok(self.among(&found))
     }
 
-    fn among(&self, found: &BTreeMap<UserAttribute, String>) -> Result<Recipient, String> {
+    fn among(&self, found: &BTreeMap<UserAttribute, String>) -> Result<ProviderRecipient, String> {
         let provider = &self.provider;
-        let mut recipient = Recipient::default();
-        if provider.uses(Parameter::Account) {
+        let mut recipient = ProviderRecipient::default();
+        if provider.uses(ProviderParameter::Account) {
             let account =
                 found.get(&provider.user_attribute).filter(|value| (1..=256).contains(&value.len()));
             let missing = || format!("the user has no usable {}", provider.user_attribute);
             recipient.values.account.clone_from(account.ok_or_else(missing)?);
         }
-        if provider.uses(Parameter::To) {
+        if provider.uses(ProviderParameter::To) {
             let number = self.number(found)?;
             recipient.values.to = number.formatted(provider.number_format);
             number.extension().clone_into(&mut recipient.values.extension);

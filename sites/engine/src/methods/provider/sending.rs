@@ -1,45 +1,49 @@
 //! Sends a message at most once. An unknown name and a user without a number begin the same exchange, which sends nothing.
 
-use super::Messages;
-use super::recipient::{Lookup, Recipient};
+use super::ProviderMethod;
+use super::recipient::{ProviderRecipient, RecipientLookup};
 use crate::app::App;
-use crate::attempt::{Counted, limits};
-use crate::failure::Failure;
-use crate::locale::{Key, Message, Texts};
-use crate::methods::exchanges::Exchanges;
-use crate::methods::{Claim, MethodOutcome};
+use crate::attempt::{CountedAttempt, limits};
+use crate::error::AppError;
+use crate::locale::{Message, MessageKey, Texts};
+use crate::methods::exchanges::ExchangeRunner;
+use crate::methods::{IdentityClaim, MethodOutcome};
+use passquorum_domain::authentication::email_code::EmailCodeText;
 use passquorum_domain::authentication::exchange::ExchangeKind;
-use passquorum_domain::authentication::mail_code::MailCodeText;
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
-use passquorum_domain::config::factors::{Channel, Parameter, Provider};
+use passquorum_domain::config::factors::{MessageChannel, MessageProvider, ProviderParameter};
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ExchangeId;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
 use passquorum_factors::oauth;
 use passquorum_factors::phone::PhoneNumber;
-use passquorum_factors::provider::{ProviderClient, ProviderError, Values, voice_language};
+use passquorum_factors::provider::{ProviderClient, ProviderError, ProviderVariables, voice_language};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use zeroize::Zeroizing;
 
 /// The time for the directory and for a commit, besides the provider's time.
-const SLACK: Span = Span::seconds(5);
+const TIMEOUT_MARGIN: Span = Span::seconds(5);
 
 /// The result of the exchange that sends a message.
 #[derive(Serialize, Deserialize)]
-pub(crate) struct Sent {
+pub(crate) struct SendRecord {
     pub(crate) provider: Identifier,
     /// Who got the message, or why there was no one to send it to.
-    pub(super) recipient: Result<Recipient, String>,
+    pub(super) recipient: Result<ProviderRecipient, String>,
     /// The attempt that a request for approval is.
-    pub(super) attempt: Option<Counted>,
+    pub(super) attempt: Option<CountedAttempt>,
 }
 
-impl Messages<'_> {
+impl ProviderMethod<'_> {
     /// Sends a message to the user, or to a number that they want to register.
-    pub(crate) async fn send(self, claim: &Claim<'_>, to: Option<String>) -> Result<MethodOutcome, Failure> {
+    pub(crate) async fn send(
+        self,
+        claim: &IdentityClaim<'_>,
+        to: Option<String>,
+    ) -> Result<MethodOutcome, AppError> {
         let id = claim.exchange("message", &[self.0.name.as_str(), to.as_deref().unwrap_or("")])?;
         if claim.app.ports.current().await?.exchange(claim.subject, id).is_none() {
             self.start(claim, id, to).await?;
@@ -50,9 +54,14 @@ impl Messages<'_> {
         Ok(MethodOutcome::Next(Some(id)))
     }
 
-    async fn start(self, claim: &Claim<'_>, id: ExchangeId, to: Option<String>) -> Result<(), Failure> {
+    async fn start(
+        self,
+        claim: &IdentityClaim<'_>,
+        id: ExchangeId,
+        to: Option<String>,
+    ) -> Result<(), AppError> {
         let attempt = self.admit(claim, id).await?;
-        let mut lookup = Lookup::of(claim.owner(), self.0).await?;
+        let mut lookup = RecipientLookup::of(claim.owner(), self.0).await?;
         lookup.own = to.map(|to| (None, to)).or(lookup.own);
         let client = self.client(claim.app)?;
         let usual = self.usual_message(claim);
@@ -63,13 +72,13 @@ impl Messages<'_> {
         let language = voice_language(texts.language());
         let work = async move {
             let mut recipient = lookup.recipient().await.map_err(directory_cause)?;
-            if let Ok(Recipient { values, .. }) = &mut recipient {
+            if let Ok(ProviderRecipient { values, .. }) = &mut recipient {
                 (values.request_id, values.number, values.language) = (id.to_string(), number, language);
                 let started =
-                    client.start(values, code.as_ref().map_or("", MailCodeText::expose), &usual).await;
+                    client.start(values, code.as_ref().map_or("", EmailCodeText::expose), &usual).await;
                 values.reference = started.map_err(|error| cause(&client, &error))?;
             }
-            Ok(Sent { provider: client.provider.name, recipient, attempt })
+            Ok(SendRecord { provider: client.provider.name, recipient, attempt })
         };
         let kind =
             if claim.has_own_messages() { ExchangeKind::MessageAfterProof } else { ExchangeKind::Message };
@@ -77,7 +86,11 @@ impl Messages<'_> {
     }
 
     /// A request for approval is an attempt: a tired user may approve it. A code is counted when it is typed.
-    async fn admit(self, claim: &Claim<'_>, id: ExchangeId) -> Result<Option<Counted>, Failure> {
+    async fn admit(
+        self,
+        claim: &IdentityClaim<'_>,
+        id: ExchangeId,
+    ) -> Result<Option<CountedAttempt>, AppError> {
         if self.0.poll.is_some() {
             return claim.count(Some(GuessableMethod::Provider), &[&id.to_string()]).await.map(Some);
         }
@@ -88,27 +101,35 @@ impl Messages<'_> {
     }
 
     /// What became of a message. It waits for the provider's answer.
-    pub(super) async fn sent(self, claim: &Claim<'_>, id: ExchangeId) -> Result<Sent, Failure> {
+    pub(super) async fn sent(
+        self,
+        claim: &IdentityClaim<'_>,
+        id: ExchangeId,
+    ) -> Result<SendRecord, AppError> {
         claim.exchanges().result(id, self.patience()).await
     }
 
     pub(super) fn patience(self) -> Span {
-        Span(self.0.timeout.0 + SLACK.0 + self.0.token_url.as_ref().map_or(0, |_| oauth::TIMEOUT.0))
+        Span(
+            self.0.timeout.0
+                + TIMEOUT_MARGIN.0
+                + self.0.token_url.as_ref().map_or(0, |_| oauth::REQUEST_TIMEOUT.0),
+        )
     }
 
     /// It derives from the dialogue's session, so it proves nothing in another run.
-    pub(super) fn code(self, claim: &Claim<'_>, id: ExchangeId) -> Result<MailCodeText, Failure> {
+    pub(super) fn code(self, claim: &IdentityClaim<'_>, id: ExchangeId) -> Result<EmailCodeText, AppError> {
         let random = claim.draw("message code", &[self.0.name.as_str(), &id.to_string()])?;
-        Ok(MailCodeText::made_of(random.first_chunk().copied().unwrap_or_default(), self.0.digits))
+        Ok(EmailCodeText::made_of(random.first_chunk().copied().unwrap_or_default(), self.0.digits))
     }
 
-    pub(super) fn client(self, app: &App) -> Result<ProviderClient, Failure> {
+    pub(super) fn client(self, app: &App) -> Result<ProviderClient, AppError> {
         let ports = &app.ports;
         let tokens = app.provider_tokens.clone();
         let mut password = Zeroizing::new(String::new());
         if let Some(sealed) = &self.0.password {
-            let clear = ports.vault.open(Purpose::ServiceSecret, &self.0.context(), sealed)?;
-            password.push_str(std::str::from_utf8(&clear).map_err(Failure::internal)?);
+            let clear = ports.vault.open(KeyPurpose::ServiceSecret, &self.0.context(), sealed)?;
+            password.push_str(std::str::from_utf8(&clear).map_err(AppError::internal)?);
         }
         Ok(ProviderClient {
             services: Arc::clone(&ports.services),
@@ -119,13 +140,15 @@ impl Messages<'_> {
         })
     }
 
-    fn usual_message(self, claim: &Claim<'_>) -> String {
-        let code = Parameter::Code.written().to_owned();
+    fn usual_message(self, claim: &IdentityClaim<'_>) -> String {
+        let code = ProviderParameter::Code.written().to_owned();
         let organisation = claim.config.general.organisation.clone();
         claim.texts.say(&match (self.0.has_own_code(), self.0.channel) {
-            (true, Channel::Call) => Key("provider-message-call").with("code", code),
-            (true, _) => Key("provider-message-code").with("code", code).with("organisation", organisation),
-            (false, _) => Key("provider-message-approve").with("organisation", organisation),
+            (true, MessageChannel::Call) => MessageKey("provider-message-call").with("code", code),
+            (true, _) => {
+                MessageKey("provider-message-code").with("code", code).with("organisation", organisation)
+            }
+            (false, _) => MessageKey("provider-message-approve").with("organisation", organisation),
         })
     }
 }
@@ -139,20 +162,20 @@ pub(crate) struct TextMessage {
 /// Sends a text of the realm's own, with a secret in the place of `%CODE%`, and waits for the provider's answer.
 pub(crate) async fn send_text(
     app: &App,
-    exchanges: &Exchanges<'_>,
+    exchanges: &ExchangeRunner<'_>,
     id: ExchangeId,
-    provider: &Provider,
+    provider: &MessageProvider,
     to: &PhoneNumber,
     text: TextMessage,
-) -> Result<(), Failure> {
+) -> Result<(), AppError> {
     let TextMessage { secret, message, texts } = text;
-    let provider = Provider { message: String::new(), ..provider.clone() };
-    let client = Messages(&provider).client(app)?;
-    let values = Values {
+    let provider = MessageProvider { message: String::new(), ..provider.clone() };
+    let client = ProviderMethod(&provider).client(app)?;
+    let values = ProviderVariables {
         to: to.formatted(provider.number_format),
         request_id: id.to_string(),
         language: voice_language(texts.language()),
-        ..Values::default()
+        ..ProviderVariables::default()
     };
     let work = async move {
         client
@@ -162,24 +185,24 @@ pub(crate) async fn send_text(
             .map_err(|error| cause(&client, &error))
     };
     exchanges.start(id, ExchangeKind::MessageAfterProof, work).await?;
-    exchanges.result(id, Messages(&provider).patience()).await
+    exchanges.result(id, ProviderMethod(&provider).patience()).await
 }
 
 /// The two digits that both the page and the notification show.
-pub(super) fn number(claim: &Claim<'_>, id: ExchangeId) -> Result<String, Failure> {
+pub(super) fn number(claim: &IdentityClaim<'_>, id: ExchangeId) -> Result<String, AppError> {
     let [high, low, ..] = claim.draw("message number", &[&id.to_string()])?;
     Ok((10 + u16::from_be_bytes([high, low]) % 90).to_string())
 }
 
-pub(super) fn out_of_reach(cause: String) -> Failure {
-    Failure::new(ErrorCode::ServiceFailed).saying(Key("provider-unreachable")).because(cause)
+pub(super) fn out_of_reach(cause: String) -> AppError {
+    AppError::new(ErrorCode::ServiceFailed).saying(MessageKey("provider-unreachable")).because(cause)
 }
 
 pub(super) fn cause(client: &ProviderClient, error: &ProviderError) -> String {
     format!("provider {}: {error}", client.provider.name)
 }
 
-pub(super) fn directory_cause(failure: Failure) -> String {
+pub(super) fn directory_cause(failure: AppError) -> String {
     format!(
         "the user's attributes cannot be read: {}",
         failure.cause.as_deref().unwrap_or("no cause is known")

@@ -1,17 +1,17 @@
 //! Finds the users of a bulk task, and what they would lose. It changes nothing.
 
 use super::CONCURRENT_USERS;
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use crate::users;
-use crate::visitor::session::Staff;
+use crate::visitor::session::StaffSession;
 use futures::{StreamExt as _, stream};
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, ListedUser, LoginName, ObjectGuid};
-use passquorum_domain::ports::{Directory, DirectoryError, Found, Listing};
-use passquorum_domain::state::bulk_task::{BulkTask, Measures};
+use passquorum_domain::ports::{Directory, DirectoryError, UserFilter, UserLookup};
+use passquorum_domain::state::bulk_task::{BulkMeasures, BulkTask};
 use passquorum_domain::types::ids::{ConnectionId, KeyedHash};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use std::collections::BTreeMap;
 
 /// The users whom an administrator means, in one domain.
@@ -22,29 +22,29 @@ pub struct BulkSelection {
     pub ous: Vec<DistinguishedName>,
 }
 
-pub struct FoundUser {
+pub struct SelectedUser {
     pub guid: ObjectGuid,
     pub account: String,
     /// How many credentials they have.
     pub methods: usize,
 }
 
-pub struct DryRun {
+pub struct BulkDryRun {
     pub connection: ConnectionId,
-    pub measures: Measures,
+    pub measures: BulkMeasures,
     /// The selection in words, without the name of any user.
     pub selected: String,
     /// In the order of their logon names.
-    pub users: Vec<FoundUser>,
+    pub users: Vec<SelectedUser>,
     /// The names that mean no user of the task, each with the cause.
     pub left_out: Vec<(String, &'static str)>,
 }
 
 impl BulkSelection {
     /// The most names. Each costs a search.
-    pub const MOST_NAMES: usize = 1_000;
+    pub const MAX_NAMES: usize = 1_000;
     /// The most groups, and the most OUs.
-    pub const MOST_OBJECTS: usize = 20;
+    pub const MAX_OBJECTS: usize = 20;
 
     fn in_words(&self, alias: &str) -> String {
         let named = (!self.names.is_empty()).then(|| format!("a list of {} in {alias}", self.names.len()));
@@ -54,29 +54,29 @@ impl BulkSelection {
     }
 }
 
-impl DryRun {
+impl BulkDryRun {
     /// Differs if the users or the measures do, so that a task starts only as the administrator has seen it.
-    pub fn digest(&self, ports: &Ports) -> Result<KeyedHash, Failure> {
-        let mut seen = serde_json::to_vec(&(self.connection, self.measures)).map_err(Failure::internal)?;
+    pub fn digest(&self, ports: &Ports) -> Result<KeyedHash, AppError> {
+        let mut seen = serde_json::to_vec(&(self.connection, self.measures)).map_err(AppError::internal)?;
         seen.extend(self.users.iter().flat_map(|user| user.guid.0));
-        Ok(ports.vault.keyed_hash(Purpose::BulkUsers, &seen)?)
+        Ok(ports.vault.keyed_hash(KeyPurpose::BulkUsers, &seen)?)
     }
 }
 
 /// The administrator is left out of their own task, so that they can still sign in and stop it.
 pub async fn dry_run(
     ports: &Ports,
-    staff: &Staff,
+    staff: &StaffSession,
     connection: &DomainConnection,
     selection: &BulkSelection,
-    measures: Measures,
-) -> Result<DryRun, Failure> {
+    measures: BulkMeasures,
+) -> Result<BulkDryRun, AppError> {
     let state = ports.current().await?;
     let config = ports.current_config().await?;
     let directory = ports.directories.open(connection.id).await?;
     let objects = [selection.groups.as_slice(), &selection.ous].concat();
     if let Some(missing) = directory.missing(&objects).await?.first() {
-        return Err(Failure::bad_input(format!("{missing} does not exist in {}.", connection.alias)));
+        return Err(AppError::bad_input(format!("{missing} does not exist in {}.", connection.alias)));
     }
     let mut listed = BTreeMap::new();
     let mut left_out = Vec::new();
@@ -88,17 +88,19 @@ pub async fn dry_run(
             Err(why) => left_out.push((typed, why)),
         }
     }
-    let groups =
-        selection.groups.iter().map(|group| Listing { member_of: Some(group.clone()), ..Listing::default() });
-    let ous = selection.ous.iter().map(|ou| Listing { below: Some(ou.clone()), ..Listing::default() });
+    let groups = selection
+        .groups
+        .iter()
+        .map(|group| UserFilter { member_of: Some(group.clone()), ..UserFilter::default() });
+    let ous = selection.ous.iter().map(|ou| UserFilter { below: Some(ou.clone()), ..UserFilter::default() });
     for listing in groups.chain(ous).collect::<Vec<_>>() {
         let mut pages = directory.list(&listing).await?;
         while let Some(page) = pages.next().await? {
             listed.extend(page.into_iter().map(|user| (user.user.guid, user)));
-            if listed.len() > BulkTask::MOST_USERS {
-                let most = BulkTask::MOST_USERS;
+            if listed.len() > BulkTask::MAX_USERS {
+                let most = BulkTask::MAX_USERS;
                 let why = format!("These are more than {most} users. Split them into several tasks.");
-                return Err(Failure::bad_input(why));
+                return Err(AppError::bad_input(why));
             }
         }
     }
@@ -109,11 +111,11 @@ pub async fn dry_run(
     let mut users = Vec::new();
     for (guid, ListedUser { account, user, .. }) in listed {
         let methods = state.credentials(users::subject(ports, &user)?).count();
-        users.push(FoundUser { guid, account, methods });
+        users.push(SelectedUser { guid, account, methods });
     }
     users.sort_by_cached_key(|user| user.account.to_lowercase());
     let selected = selection.in_words(&connection.alias);
-    Ok(DryRun { connection: connection.id, measures, selected, users, left_out })
+    Ok(BulkDryRun { connection: connection.id, measures, selected, users, left_out })
 }
 
 /// The user with this name, or why there is none.
@@ -131,8 +133,8 @@ async fn named(
         return Ok(Err("This name belongs to another domain."));
     }
     Ok(match directory.find(&name).await? {
-        Found::Nobody => Err("No user has this name."),
-        Found::Several => Err("Several users have this name."),
-        Found::One(record) => Ok(ListedUser::from(*record)),
+        UserLookup::NotFound => Err("No user has this name."),
+        UserLookup::Ambiguous => Err("Several users have this name."),
+        UserLookup::One(record) => Ok(ListedUser::from(*record)),
     })
 }

@@ -1,17 +1,17 @@
 //! The emails to users whose credentials a bulk task has removed. They follow the removal, as fast as the mail server takes them.
 
 use super::{CONCURRENT_USERS, seal_users, user_in, users};
-use crate::failure::Failure;
-use crate::methods::method_mails;
+use crate::error::AppError;
+use crate::methods::credential_emails;
 use crate::ports::Ports;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use passquorum_domain::directory::ObjectGuid;
-use passquorum_domain::mail::QueuedMail;
+use passquorum_domain::email::QueuedEmail;
 use passquorum_domain::ports::fresh_uuid;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::bulk_task::{
-    BulkPlan, BulkStep, BulkTask, Measures, RemovalNotice, UserIndexes,
+    BulkMeasures, BulkPlan, BulkStep, BulkTask, RemovalNotice, UserIndexes,
 };
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::daily_task::TaskAdvance;
@@ -22,9 +22,9 @@ use std::collections::BTreeMap;
 pub(crate) type EmailBacklog = BTreeMap<BulkTaskId, UserIndexes>;
 
 /// Queues the next emails of one task, and returns whether it could.
-pub(super) async fn advance(ports: &Ports, state: &State, backlog: &mut EmailBacklog) -> bool {
+pub(super) async fn advance(ports: &Ports, state: &RealmState, backlog: &mut EmailBacklog) -> bool {
     backlog.retain(|id, pending| !pending.is_empty() && state.bulk_task(*id).is_some());
-    if !state.has_room_for_task_emails(TaskAdvance::MAX_MAILS) {
+    if !state.has_room_for_task_emails(TaskAdvance::MAX_EMAILS) {
         return false;
     }
     let tasks: Vec<_> = state.bulk_tasks().collect();
@@ -52,12 +52,12 @@ pub(crate) async fn notify_later(
     connection: ConnectionId,
     guids: &[ObjectGuid],
     note: &str,
-) -> Result<(), Failure> {
-    let measures = Measures { unregister: true, ..Measures::default() };
-    for chunk in guids.chunks(BulkTask::MOST_USERS) {
+) -> Result<(), AppError> {
+    let measures = BulkMeasures { unregister: true, ..BulkMeasures::default() };
+    for chunk in guids.chunks(BulkTask::MAX_USERS) {
         let id = BulkTaskId(fresh_uuid(&*ports.entropy));
         let plan =
-            BulkPlan { connection, measures, users: u32::try_from(chunk.len()).map_err(Failure::internal)? };
+            BulkPlan { connection, measures, users: u32::try_from(chunk.len()).map_err(AppError::internal)? };
         let step = BulkStep::Announce { plan, users: seal_users(ports, id, chunk.iter().copied())? };
         ports
             .commit_with(actor.clone(), Action::BulkTask { id, step }, Some(ports.seal_detail(note)?))
@@ -68,20 +68,20 @@ pub(crate) async fn notify_later(
 
 struct TaskEmails<'a> {
     ports: &'a Ports,
-    state: &'a State,
+    state: &'a RealmState,
     id: BulkTaskId,
     task: &'a BulkTask,
 }
 
 impl TaskEmails<'_> {
-    async fn queue_from_state(&self) -> Result<(), Failure> {
+    async fn queue_from_state(&self) -> Result<(), AppError> {
         let step = BulkStep::Notify(self.write_next(&self.task.unnotified).await?);
         self.ports.commit(Actor::Realm, Action::BulkTask { id: self.id, step }).await.map(drop)
     }
 
-    async fn queue_from_memory(&self, pending: &mut UserIndexes) -> Result<(), Failure> {
+    async fn queue_from_memory(&self, pending: &mut UserIndexes) -> Result<(), AppError> {
         let notices = self.write_next(pending).await?;
-        let not_after = self.ports.now().plus(QueuedMail::LONGEST);
+        let not_after = self.ports.now().plus(QueuedEmail::MAX_LIFETIME);
         for RemovalNotice { index, subject, email } in notices {
             if let Some(email) = email {
                 let action = Action::QueueMail {
@@ -97,19 +97,19 @@ impl TaskEmails<'_> {
         Ok(())
     }
 
-    async fn write_next(&self, pending: &UserIndexes) -> Result<Vec<RemovalNotice>, Failure> {
+    async fn write_next(&self, pending: &UserIndexes) -> Result<Vec<RemovalNotice>, AppError> {
         let guids = users(self.ports, self.state, self.id)?;
-        let next: Vec<u32> = pending.iter().take(TaskAdvance::MAX_MAILS).collect();
+        let next: Vec<u32> = pending.iter().take(TaskAdvance::MAX_EMAILS).collect();
         let notices = stream::iter(next).map(|index| self.write(&guids, index)).buffered(CONCURRENT_USERS);
         notices.try_collect().await
     }
 
-    async fn write(&self, guids: &[ObjectGuid], index: u32) -> Result<RemovalNotice, Failure> {
+    async fn write(&self, guids: &[ObjectGuid], index: u32) -> Result<RemovalNotice, AppError> {
         let guid =
-            guids.get(index as usize).ok_or_else(|| Failure::internal("a bulk task's list is too short"))?;
+            guids.get(index as usize).ok_or_else(|| AppError::internal("a bulk task's list is too short"))?;
         let user = user_in(self.task.plan.connection, *guid);
         let started_at = self.task.approved.as_ref().unwrap_or(&self.task.requested).at;
-        let email = method_mails::write_all_removed(self.ports, &user, started_at).await?;
+        let email = credential_emails::write_all_removed(self.ports, &user, started_at).await?;
         Ok(RemovalNotice { index, subject: crate::users::subject(self.ports, &user)?, email })
     }
 }

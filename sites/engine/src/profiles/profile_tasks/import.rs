@@ -1,18 +1,21 @@
 //! Imports profiles: an administrator supplies users' answers, and they count as if the users had registered them.
 
-use super::{Listener, Outcome, Plan, Stopped, TaskContext, UserProblem, Write, about, steps};
-use crate::failure::Failure;
-use crate::hashing::Hasher;
-use crate::profiles::kept_answers;
-use crate::profiles::profile_store::{self, Registered};
+use super::{
+    ProfileAction, ProfileOutcome, ProfileTaskError, ProfileWrite, ProgressListener, TaskContext,
+    UserProblem, about, steps,
+};
+use crate::error::AppError;
+use crate::hashing::HashingPool;
+use crate::profiles::profile_store::{self, RegisteredProfile};
+use crate::profiles::stored_answers;
 use crate::users;
 use crate::users::UserMatch;
-use passquorum_domain::authentication::secret::{Answer, SecretError};
+use passquorum_domain::authentication::secret::{SecretError, SecurityAnswer};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::LoginName;
 use passquorum_domain::policy::profile::RequirementsDigest;
 use passquorum_domain::policy::qa::{
-    AskedQuestion, HashCost, NewAnswer, QaPolicy, QaProfile, Question, QuestionOrigin,
+    HashCost, NewAnswer, ProfileQuestion, QaPolicy, QaProfile, QuestionOrigin, SecurityQuestion,
 };
 use passquorum_domain::state::audit::ProfileTask;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -23,35 +26,35 @@ use std::sync::Arc;
 /// The answers of one user.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Brought {
+pub struct ImportedProfile {
     /// A logon name, UPN or email address.
     user: String,
-    answers: Vec<BroughtAnswer>,
+    answers: Vec<ImportedAnswer>,
 }
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct BroughtAnswer {
+struct ImportedAnswer {
     /// The text of one of the policy's questions, or of a question of the user's own.
     question: String,
-    answer: GivenAnswer,
+    answer: ParsedAnswer,
 }
 
 /// Parsed while the request is read, so that no plain copy remains in memory. An invalid answer is a problem of its user, not of the whole
 /// request.
 #[derive(Deserialize)]
 #[serde(from = "String")]
-struct GivenAnswer(Result<Answer, SecretError>);
+struct ParsedAnswer(Result<SecurityAnswer, SecretError>);
 
-impl From<String> for GivenAnswer {
+impl From<String> for ParsedAnswer {
     fn from(text: String) -> Self {
-        Self(Answer::parse(text))
+        Self(SecurityAnswer::parse(text))
     }
 }
 
 #[derive(Clone)]
 pub struct AnswerHashing {
-    pub hasher: Hasher,
+    pub hasher: HashingPool,
     pub cost: HashCost,
 }
 
@@ -60,10 +63,10 @@ pub async fn import(
     context: &TaskContext,
     hashing: &AnswerHashing,
     config: &RealmConfig,
-    people: Vec<Brought>,
+    people: Vec<ImportedProfile>,
     replace: bool,
-    mut listener: Listener,
-) -> Result<(), Stopped> {
+    mut listener: ProgressListener,
+) -> Result<(), ProfileTaskError> {
     listener.progress.of = Some(people.len() as u64);
     for people in steps(people) {
         let plan = |brought| one(context, hashing, config, brought, replace);
@@ -76,18 +79,22 @@ async fn one(
     context: &TaskContext,
     hashing: &AnswerHashing,
     config: &RealmConfig,
-    brought: Brought,
+    brought: ImportedProfile,
     replace: bool,
-) -> Result<Plan, Stopped> {
-    let Brought { user: typed, answers } = brought;
-    let failed = |code, why: String| Ok(Plan::Settled(Outcome::Failed(UserProblem::new(&typed, code, why))));
+) -> Result<ProfileAction, ProfileTaskError> {
+    let ImportedProfile { user: typed, answers } = brought;
+    let failed = |code, why: String| {
+        Ok(ProfileAction::Done(ProfileOutcome::Failed(UserProblem::new(&typed, code, why))))
+    };
     let Ok(name) = LoginName::parse(&typed) else {
         return failed(ErrorCode::BadInput, "this is not a logon name, UPN or email address".to_owned());
     };
     let matches = match users::find(&context.ports, config, &name).await? {
         UserMatch::One(matches) => matches,
-        UserMatch::Nobody => return failed(ErrorCode::NotFound, "no user has this name".to_owned()),
-        UserMatch::Several => return failed(ErrorCode::NotFound, "several users have this name".to_owned()),
+        UserMatch::NotFound => return failed(ErrorCode::NotFound, "no user has this name".to_owned()),
+        UserMatch::Ambiguous => {
+            return failed(ErrorCode::NotFound, "several users have this name".to_owned());
+        }
     };
     let Some((policy, matched)) = users::serving(config, &matches).await? else {
         return failed(ErrorCode::NotFound, "no management policy serves this user".to_owned());
@@ -107,26 +114,26 @@ async fn one(
     }
     let held = match directory.read_profile(&user).await {
         Ok(held) => held,
-        Err(error) => return about(&typed, error).map(Plan::Settled),
+        Err(error) => return about(&typed, error).map(ProfileAction::Done),
     };
     let before = profile_store::open(&context.ports, &user, &held).profile();
     // A profile with only a private address does not count as a registration.
     let has_answers = held.value.is_some() && before.as_ref().is_none_or(|before| !before.entries.is_empty());
     if has_answers && !replace {
-        return Ok(Plan::Settled(Outcome::Unchanged));
+        return Ok(ProfileAction::Done(ProfileOutcome::Unchanged));
     }
     if context.dry_run {
-        return Ok(Plan::Settled(Outcome::Changed));
+        return Ok(ProfileAction::Done(ProfileOutcome::Changed));
     }
     let made_under = RequirementsDigest::of(&policy.qa);
     let kept =
-        kept_answers::of(&*context.ports.vault, user.guid, &policy.qa, &answers).map_err(Failure::from)?;
+        stored_answers::of(&*context.ports.vault, user.guid, &policy.qa, &answers).map_err(AppError::from)?;
     let private_address = before.and_then(|before| before.private_address);
-    let profile = kept_answers::put(registered(context, hashing, answers).await?, kept);
+    let profile = stored_answers::put(registered(context, hashing, answers).await?, kept);
     let profile = QaProfile { private_address, ..profile };
-    let registered = Registered { profile, made_under };
+    let registered = RegisteredProfile { profile, made_under };
     let next = Some(profile_store::seal_for(&context.ports, &user, registered, &held)?);
-    Ok(Plan::Write(Write { directory, user, name: typed, held, next }))
+    Ok(ProfileAction::Write(ProfileWrite { directory, user, name: typed, held, next }))
 }
 
 /// Names the questions that the policy does not list, if there are more than a user may write. A misspelt question looks
@@ -144,16 +151,16 @@ fn unlisted(qa: &QaPolicy, answers: &[NewAnswer]) -> Option<String> {
 }
 
 /// Assigns an answer to the policy's question with this text, or else to a question of the user's own.
-fn taken(qa: &QaPolicy, given: BroughtAnswer) -> Result<NewAnswer, String> {
+fn taken(qa: &QaPolicy, given: ImportedAnswer) -> Result<NewAnswer, String> {
     let text = given.question.trim();
     let question = match meant(qa, text) {
         Some(listed) => {
-            AskedQuestion { origin: QuestionOrigin::Listed(listed.id), text: listed.text.clone() }
+            ProfileQuestion { origin: QuestionOrigin::Listed(listed.id), text: listed.text.clone() }
         }
         None if text.chars().any(char::is_control) => {
             return Err("a question contains control characters".to_owned());
         }
-        None => AskedQuestion { origin: QuestionOrigin::UserDefined, text: text.to_owned() },
+        None => ProfileQuestion { origin: QuestionOrigin::UserDefined, text: text.to_owned() },
     };
     let answer = given
         .answer
@@ -163,7 +170,7 @@ fn taken(qa: &QaPolicy, given: BroughtAnswer) -> Result<NewAnswer, String> {
 }
 
 /// Finds the policy's question with this text, in any of its languages. An exact match wins over one that differs in case or spaces.
-fn meant<'a>(qa: &'a QaPolicy, text: &str) -> Option<&'a Question> {
+fn meant<'a>(qa: &'a QaPolicy, text: &str) -> Option<&'a SecurityQuestion> {
     let find = |is_same: fn(&str, &str) -> bool| {
         let says = |listed: &String| is_same(listed, text);
         qa.questions.iter().find(|one| says(&one.text) || one.texts.0.values().any(says))
@@ -175,7 +182,7 @@ async fn registered(
     context: &TaskContext,
     AnswerHashing { hasher, cost }: &AnswerHashing,
     answers: Vec<NewAnswer>,
-) -> Result<QaProfile, Failure> {
+) -> Result<QaProfile, AppError> {
     let mut salts = vec![[0; 16]; answers.len()];
     salts.iter_mut().for_each(|salt| context.ports.entropy.fill(salt));
     let mut salts = salts.into_iter();

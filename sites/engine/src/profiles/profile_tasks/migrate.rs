@@ -1,33 +1,35 @@
 //! Moves profiles to the present attribute and seals them under the present data key.
 //! Readers find every profile at every moment: they look in both attributes and open what older keys seal.
 
-use super::{Listener, Outcome, Stopped, TaskContext, UserProblem, about, count, name_of};
-use crate::failure::Failure;
-use crate::profiles::kept_answers;
-use crate::profiles::profile_store::{self, Registered, Stored};
+use super::{
+    ProfileOutcome, ProfileTaskError, ProgressListener, TaskContext, UserProblem, about, count, name_of,
+};
+use crate::error::AppError;
+use crate::profiles::profile_store::{self, RegisteredProfile, StoredProfile};
+use crate::profiles::stored_answers;
 use passquorum_domain::config::DomainConnection;
 use passquorum_domain::directory::ListedUser;
-use passquorum_domain::ports::{Directory, DirectoryReason, HavingProfile, Listing};
+use passquorum_domain::ports::{Directory, DirectoryErrorKind, ProfileFilter, UserFilter};
 use passquorum_domain::state::audit::ProfileTask;
 use passquorum_domain::types::error_code::ErrorCode;
 
 /// How often a profile is tried that another program or user changes at the same time.
-const TRIES: usize = 3;
+const MAX_TRIES: usize = 3;
 
 /// What to do with profiles that passquorum did not write last.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Rewritten {
+pub enum RewriteHandling {
     /// Leave them, and count them as failed.
-    Left,
+    Skip,
     /// Accept them, with an audit record for each user.
-    Accepted,
+    Accept,
 }
 
-impl Rewritten {
+impl RewriteHandling {
     fn task(self) -> ProfileTask {
         match self {
-            Self::Left => ProfileTask::Migrate,
-            Self::Accepted => ProfileTask::AcceptRewritten,
+            Self::Skip => ProfileTask::Migrate,
+            Self::Accept => ProfileTask::AcceptRewritten,
         }
     }
 }
@@ -36,13 +38,13 @@ impl Rewritten {
 pub async fn migrate(
     context: &TaskContext,
     connection: &DomainConnection,
-    rewritten: Rewritten,
-    mut listener: Listener,
-) -> Result<(), Stopped> {
+    rewritten: RewriteHandling,
+    mut listener: ProgressListener,
+) -> Result<(), ProfileTaskError> {
     let directory = context.ports.directories.open(connection.id).await?;
     let directory = directory.as_ref();
-    let everyone = Listing { profile: HavingProfile::Anywhere, ..Listing::default() };
-    let unmoved = Listing { profile: HavingProfile::InFormerAttribute, ..Listing::default() };
+    let everyone = UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
+    let unmoved = UserFilter { profile: ProfileFilter::InFormerAttribute, ..UserFilter::default() };
     context.begin(rewritten.task(), &format!("domain {}", connection.alias)).await?;
     let all =
         count(directory, &unmoved, &mut listener).await? + count(directory, &everyone, &mut listener).await?;
@@ -62,47 +64,49 @@ async fn one(
     directory: &dyn Directory,
     listed: ListedUser,
     always: bool,
-    rewritten: Rewritten,
-) -> Result<Outcome, Stopped> {
+    rewritten: RewriteHandling,
+) -> Result<ProfileOutcome, ProfileTaskError> {
     let user = &listed.user;
     let name = name_of(connection, &listed.account);
-    let failed = |code, why: &str| Ok(Outcome::Failed(UserProblem::new(&name, code, why)));
+    let failed = |code, why: &str| Ok(ProfileOutcome::Failed(UserProblem::new(&name, code, why)));
     let state = context.ports.consensus.local();
     let sealing = state.keys().map(|keys| keys.sealing);
-    for _ in 0..TRIES {
+    for _ in 0..MAX_TRIES {
         let held = match directory.read_profile(user).await {
             Ok(held) => held,
             Err(error) => return about(&name, error),
         };
-        let Some(value) = &held.value else { return Ok(Outcome::Unchanged) };
+        let Some(value) = &held.value else { return Ok(ProfileOutcome::Unchanged) };
         let is_due = always || profile_store::is_older(value, sealing);
         let (registered, is_accepted) = match profile_store::open(&context.ports, user, &held) {
-            Stored::Rewritten(registered) if rewritten == Rewritten::Accepted => (registered, true),
-            Stored::Rewritten(_) => {
+            StoredProfile::Rewritten(registered) if rewritten == RewriteHandling::Accept => {
+                (registered, true)
+            }
+            StoredProfile::Rewritten(_) => {
                 let why = "it is not the profile that this realm wrote last; it was not changed";
                 return failed(ErrorCode::ProfileRewritten, why);
             }
-            _ if !is_due => return Ok(Outcome::Unchanged),
-            Stored::Profile(registered) => (registered, false),
-            Stored::Nothing | Stored::Foreign => {
+            _ if !is_due => return Ok(ProfileOutcome::Unchanged),
+            StoredProfile::Profile(registered) => (registered, false),
+            StoredProfile::Empty | StoredProfile::Foreign => {
                 let why = "it cannot be decrypted: it belongs to another realm or key, or was changed; it was not changed now";
                 return failed(ErrorCode::ForeignValue, why);
             }
         };
         if context.dry_run {
-            return Ok(Outcome::Changed);
+            return Ok(ProfileOutcome::Changed);
         }
-        let Registered { profile, made_under } = registered;
+        let RegisteredProfile { profile, made_under } = registered;
         let profile =
-            kept_answers::sealed_anew(&*context.ports.vault, user.guid, profile).map_err(Failure::from)?;
+            stored_answers::sealed_anew(&*context.ports.vault, user.guid, profile).map_err(AppError::from)?;
         let sealed =
-            profile_store::seal_for(&context.ports, user, Registered { profile, made_under }, &held)?;
+            profile_store::seal_for(&context.ports, user, RegisteredProfile { profile, made_under }, &held)?;
         if is_accepted {
             context.note(rewritten.task(), &[user]).await?;
         }
         match profile_store::write(&context.permit()?, directory, user, &held, Some(&sealed)).await {
-            Ok(()) => return Ok(Outcome::Changed),
-            Err(error) if error.reason == DirectoryReason::Changed => {}
+            Ok(()) => return Ok(ProfileOutcome::Changed),
+            Err(error) if error.reason == DirectoryErrorKind::Changed => {}
             Err(error) => return about(&name, error),
         }
     }

@@ -3,8 +3,10 @@
 //!
 //! It lists the users with a profile once, and reads the profile of each one who has no credential. It changes nothing.
 
-use super::{CONCURRENT_USERS, LISTENER_TIMEOUT, Outcome, Stopped, UserProblem, about, name_of, steps};
-use crate::failure::Failure;
+use super::{
+    CONCURRENT_USERS, LISTENER_TIMEOUT, ProfileOutcome, ProfileTaskError, UserProblem, about, name_of, steps,
+};
+use crate::error::AppError;
 use crate::methods::FactorOwner;
 use crate::methods::factor_status::FactorStatus;
 use crate::ports::Ports;
@@ -15,7 +17,7 @@ use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{ListedUser, UserId, UserRef};
 use passquorum_domain::policy::ManagementPolicy;
 use passquorum_domain::policy::workflow::Factor;
-use passquorum_domain::ports::{HavingProfile, Listing};
+use passquorum_domain::ports::{ProfileFilter, UserFilter};
 use serde::Serialize;
 use std::collections::HashSet;
 use tokio::sync::mpsc;
@@ -23,7 +25,7 @@ use tokio::time::timeout;
 
 /// One line of the report.
 #[derive(Debug, Default, Serialize)]
-pub struct QuestionsOnly {
+pub struct QuestionsOnlyProgress {
     /// Users with a profile that were checked.
     seen: u64,
     /// Those of them who have only questions.
@@ -32,7 +34,7 @@ pub struct QuestionsOnly {
     failed: u64,
     /// The users who were found since the last line.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    users: Vec<FoundUser>,
+    users: Vec<QuestionsOnlyUser>,
     /// The problems since the last line.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     problems: Vec<UserProblem>,
@@ -40,34 +42,34 @@ pub struct QuestionsOnly {
 }
 
 #[derive(Debug, Serialize)]
-struct FoundUser {
+struct QuestionsOnlyUser {
     /// The logon name, with the alias of the connection.
     user: String,
     dn: String,
 }
 
-struct Report<'a> {
-    line: QuestionsOnly,
-    lines: &'a mpsc::Sender<QuestionsOnly>,
+struct QuestionsOnlyReport<'a> {
+    line: QuestionsOnlyProgress,
+    lines: &'a mpsc::Sender<QuestionsOnlyProgress>,
     /// Several connections may show the same user.
     known: HashSet<UserId>,
 }
 
-impl Report<'_> {
+impl QuestionsOnlyReport<'_> {
     fn fail(&mut self, problem: UserProblem) {
         self.line.failed += 1;
         self.line.problems.push(problem);
     }
 
-    async fn send(&mut self) -> Result<(), Stopped> {
-        let QuestionsOnly { seen, found, failed, .. } = self.line;
+    async fn send(&mut self) -> Result<(), ProfileTaskError> {
+        let QuestionsOnlyProgress { seen, found, failed, .. } = self.line;
         let line = std::mem::replace(
             &mut self.line,
-            QuestionsOnly { seen, found, failed, ..QuestionsOnly::default() },
+            QuestionsOnlyProgress { seen, found, failed, ..QuestionsOnlyProgress::default() },
         );
         match timeout(LISTENER_TIMEOUT, self.lines.send(line)).await {
             Ok(Ok(())) => Ok(()),
-            _ => Err(Stopped::Deserted),
+            _ => Err(ProfileTaskError::Disconnected),
         }
     }
 }
@@ -76,12 +78,13 @@ impl Report<'_> {
 pub async fn questions_only(
     ports: &Ports,
     config: &RealmConfig,
-    lines: &mpsc::Sender<QuestionsOnly>,
-) -> Result<(), Stopped> {
-    let mut report = Report { line: QuestionsOnly::default(), lines, known: HashSet::new() };
+    lines: &mpsc::Sender<QuestionsOnlyProgress>,
+) -> Result<(), ProfileTaskError> {
+    let mut report =
+        QuestionsOnlyReport { line: QuestionsOnlyProgress::default(), lines, known: HashSet::new() };
     for connection in config.user_connections() {
         match of_domain(ports, config, connection, &mut report).await {
-            Err(Stopped::Failed(failure)) => report.fail(to_problem(&connection.alias, &failure)),
+            Err(ProfileTaskError::Failed(failure)) => report.fail(to_problem(&connection.alias, &failure)),
             other => other?,
         }
     }
@@ -93,13 +96,14 @@ async fn of_domain(
     ports: &Ports,
     config: &RealmConfig,
     connection: &DomainConnection,
-    report: &mut Report<'_>,
-) -> Result<(), Stopped> {
+    report: &mut QuestionsOnlyReport<'_>,
+) -> Result<(), ProfileTaskError> {
     let state = ports.current().await?;
     let directory = ports.directories.open(connection.id).await?;
     let directory = &*directory;
-    let mut pages =
-        directory.list(&Listing { profile: HavingProfile::Anywhere, ..Listing::default() }).await?;
+    let mut pages = directory
+        .list(&UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() })
+        .await?;
     while let Some(page) = pages.next().await? {
         for people in steps(page) {
             let mut unsure = Vec::new();
@@ -124,14 +128,14 @@ async fn of_domain(
                             Ok(true) => {}
                             Ok(false) => {
                                 report.line.found += 1;
-                                report.line.users.push(FoundUser { user, dn: listed.dn.to_string() });
+                                report.line.users.push(QuestionsOnlyUser { user, dn: listed.dn.to_string() });
                             }
                             Err(failure) => report.fail(to_problem(&user, &failure)),
                         }
                     }
                     Ok(_) => {}
                     Err(error) => {
-                        if let Outcome::Failed(problem) = about(&user, error)? {
+                        if let ProfileOutcome::Failed(problem) = about(&user, error)? {
                             report.fail(problem);
                         }
                     }
@@ -144,7 +148,7 @@ async fn of_domain(
 }
 
 /// Unlike a count, the report presumes nothing: that would hide the users without a number, whom it is meant to find.
-async fn has_outside_factor(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<bool, Failure> {
+async fn has_outside_factor(ports: &Ports, config: &RealmConfig, user: &UserRef) -> Result<bool, AppError> {
     if !accepts_outside_factor(config) {
         return Ok(false);
     }
@@ -161,7 +165,7 @@ fn accepts_outside_factor(config: &RealmConfig) -> bool {
     factors.any(|factor| !matches!(factor, Factor::App | Factor::Passkey | Factor::RecoveryCode))
 }
 
-fn to_problem(name: &str, failure: &Failure) -> UserProblem {
+fn to_problem(name: &str, failure: &AppError) -> UserProblem {
     let cause = failure.cause.clone().unwrap_or_else(|| failure.what().to_string());
     UserProblem::new(name, failure.code, cause)
 }

@@ -2,18 +2,19 @@
 //! left. All but these get an email if they lose a credential.
 
 use super::{
-    Listener, Outcome, Plan, Stopped, TaskContext, UserProblem, Write, about, count, name_of, steps,
+    ProfileAction, ProfileOutcome, ProfileTaskError, ProfileWrite, ProgressListener, TaskContext,
+    UserProblem, about, count, name_of, steps,
 };
-use crate::methods::{credential_changes, method_mails};
+use crate::methods::{credential_changes, credential_emails};
 use crate::ports::Ports;
 use crate::profiles::bulk_task;
-use crate::profiles::profile_store::{self, Stored};
+use crate::profiles::profile_store::{self, StoredProfile};
 use crate::users;
 use passquorum_domain::config::{DomainConnection, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, ListedUser, LoginName, ObjectGuid, UserRecord};
 use passquorum_domain::policy::scope::UserScope;
 use passquorum_domain::ports::{
-    Directory, DirectoryError, DirectoryReason, Found, HavingProfile, Listing, Retry,
+    Directory, DirectoryError, DirectoryErrorKind, ProfileFilter, RetrySafety, UserFilter, UserLookup,
 };
 use passquorum_domain::state::audit::ProfileTask;
 use passquorum_domain::types::error_code::ErrorCode;
@@ -45,11 +46,11 @@ impl RemovalSelection {
     fn described(&self) -> String {
         match self {
             // The audit keeps its records for long, so a long list is shortened.
-            Self::Users(users) if users.len() > NAMED => {
+            Self::Users(users) if users.len() > MAX_NAMES_IN_AUDIT => {
                 format!(
                     "{} users, the first of them {}",
                     users.len(),
-                    users.iter().take(NAMED).cloned().collect::<Vec<_>>().join(", ")
+                    users.iter().take(MAX_NAMES_IN_AUDIT).cloned().collect::<Vec<_>>().join(", ")
                 )
             }
             Self::Users(users) => format!("users {}", users.join(", ")),
@@ -60,10 +61,10 @@ impl RemovalSelection {
     }
 
     /// The directory lists that together contain the users. A user may be in several.
-    fn listings(&self) -> Vec<Listing> {
-        let having = || Listing { profile: HavingProfile::Anywhere, ..Listing::default() };
-        let members = |group: &DistinguishedName| Listing { member_of: Some(group.clone()), ..having() };
-        let below = |ou: &DistinguishedName| Listing { below: Some(ou.clone()), ..having() };
+    fn listings(&self) -> Vec<UserFilter> {
+        let having = || UserFilter { profile: ProfileFilter::InEitherAttribute, ..UserFilter::default() };
+        let members = |group: &DistinguishedName| UserFilter { member_of: Some(group.clone()), ..having() };
+        let below = |ou: &DistinguishedName| UserFilter { below: Some(ou.clone()), ..having() };
         match self {
             Self::Users(_) => Vec::new(),
             Self::Group(group) => vec![members(group)],
@@ -75,7 +76,7 @@ impl RemovalSelection {
     }
 }
 
-struct Removal<'a> {
+struct ProfileRemoval<'a> {
     selection: &'a RemovalSelection,
     unreadable: bool,
     /// The users whose email could not be queued with the removal.
@@ -83,7 +84,7 @@ struct Removal<'a> {
 }
 
 /// The most users that the audit record names.
-const NAMED: usize = 20;
+const MAX_NAMES_IN_AUDIT: usize = 20;
 
 /// Removes the profiles. A profile that cannot be decrypted may belong to another realm, so it stays unless `unreadable` is set. A
 /// selection without users leaves no audit record.
@@ -92,8 +93,8 @@ pub async fn unregister(
     connection: &DomainConnection,
     selection: &RemovalSelection,
     unreadable: bool,
-    mut listener: Listener,
-) -> Result<(), Stopped> {
+    mut listener: ProgressListener,
+) -> Result<(), ProfileTaskError> {
     let directory = context.ports.directories.open(connection.id).await?;
     // After this read, the node's own state has every credential that was registered before the task.
     let has_credentials = context.ports.current().await?.all_credentials().next().is_some();
@@ -125,7 +126,7 @@ pub async fn unregister(
     }
     let note = format!("domain {}: {}", connection.alias, selection.described());
     context.begin(ProfileTask::Unregister, &note).await?;
-    let removal = Removal { selection, unreadable, unnotified: Mutex::default() };
+    let removal = ProfileRemoval { selection, unreadable, unnotified: Mutex::default() };
     let result = async {
         if let RemovalSelection::Users(users) = selection {
             for users in steps(users.clone()) {
@@ -165,12 +166,12 @@ pub async fn unregister(
 async fn without_profile(
     context: &TaskContext,
     directory: &dyn Directory,
-    listing: &Listing,
-    listener: &mut Listener,
-) -> Result<Vec<ListedUser>, Stopped> {
+    listing: &UserFilter,
+    listener: &mut ProgressListener,
+) -> Result<Vec<ListedUser>, ProfileTaskError> {
     let state = context.ports.consensus.local();
     let mut found = BTreeMap::new();
-    let mut pages = directory.list(&Listing { profile: HavingProfile::OrNot, ..listing.clone() }).await?;
+    let mut pages = directory.list(&UserFilter { profile: ProfileFilter::Any, ..listing.clone() }).await?;
     while let Some(page) = pages.next().await? {
         for listed in page {
             if state.credentials(users::subject(&context.ports, &listed.user)?).next().is_some() {
@@ -195,8 +196,8 @@ async fn remove_credentials(
     context: &TaskContext,
     listed: &ListedUser,
     name: &str,
-    removal: &Removal<'_>,
-) -> Result<bool, Stopped> {
+    removal: &ProfileRemoval<'_>,
+) -> Result<bool, ProfileTaskError> {
     let subject = users::subject(&context.ports, &listed.user)?;
     let ids: Vec<_> =
         context.ports.consensus.local().credentials(subject).map(|credential| credential.id).collect();
@@ -209,7 +210,7 @@ async fn remove_credentials(
     let has_room = ports.consensus.local().has_room_for_task_emails(1);
     if owes_email
         && has_room
-        && let Ok(email) = method_mails::write_all_removed(ports, &listed.user, ports.now()).await
+        && let Ok(email) = credential_emails::write_all_removed(ports, &listed.user, ports.now()).await
     {
         emails.extend(email);
         owes_email = false;
@@ -225,10 +226,10 @@ async fn remove_credentials(
 }
 
 /// Whether the group or OU of a list exists.
-async fn is_there(directory: &dyn Directory, listing: &Listing) -> Result<bool, DirectoryError> {
+async fn is_there(directory: &dyn Directory, listing: &UserFilter) -> Result<bool, DirectoryError> {
     let first = async { directory.list(listing).await?.next().await };
     match first.await {
-        Err(error) if error.reason == DirectoryReason::NotFound => Ok(false),
+        Err(error) if error.reason == DirectoryErrorKind::NotFound => Ok(false),
         page => page.map(|_| true),
     }
 }
@@ -238,23 +239,24 @@ async fn listed(
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
     listed: ListedUser,
-    removal: &Removal<'_>,
-) -> Result<Plan, Stopped> {
+    removal: &ProfileRemoval<'_>,
+) -> Result<ProfileAction, ProfileTaskError> {
     if let RemovalSelection::Leavers { scope, config } = removal.selection {
         let name = name_of(connection, &listed.account);
         let has_left = async {
             let record = directory.read(&listed.user).await?;
             if is_spared(&**directory, &record, scope).await? {
-                return Ok(Some(Outcome::Unchanged));
+                return Ok(Some(ProfileOutcome::Unchanged));
             }
             let is_served = is_served(&context.ports, config, &record).await?;
             let why = "a policy serves this user, and the account is active";
-            Ok(is_served.then(|| Outcome::Failed(UserProblem::new(&name, ErrorCode::ConditionFailed, why))))
+            Ok(is_served
+                .then(|| ProfileOutcome::Failed(UserProblem::new(&name, ErrorCode::ConditionFailed, why))))
         };
         match has_left.await {
             Ok(None) => {}
-            Ok(Some(kept)) => return Ok(Plan::Settled(kept)),
-            Err(error) => return about(&name, error).map(Plan::Settled),
+            Ok(Some(kept)) => return Ok(ProfileAction::Done(kept)),
+            Err(error) => return about(&name, error).map(ProfileAction::Done),
         }
     }
     one(context, connection, directory, listed, removal).await
@@ -286,8 +288,8 @@ async fn is_spared(
     match belonging.gone.first().filter(|_| belonging.to.is_empty()) {
         Some(gone) => {
             tracing::error!(%gone, "a scope excludes a group or OU that does not exist; correct the scope");
-            let reason = DirectoryReason::NotFound;
-            let retry = Retry::Pointless;
+            let reason = DirectoryErrorKind::NotFound;
+            let retry = RetrySafety::Pointless;
             Err(DirectoryError {
                 dc: record.user.dc.clone(),
                 operation: "read scope",
@@ -305,9 +307,11 @@ async fn named(
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
     typed: String,
-    removal: &Removal<'_>,
-) -> Result<Plan, Stopped> {
-    let failed = |code, why: &str| Ok(Plan::Settled(Outcome::Failed(UserProblem::new(&typed, code, why))));
+    removal: &ProfileRemoval<'_>,
+) -> Result<ProfileAction, ProfileTaskError> {
+    let failed = |code, why: &str| {
+        Ok(ProfileAction::Done(ProfileOutcome::Failed(UserProblem::new(&typed, code, why))))
+    };
     let Ok(name) = LoginName::parse(&typed) else {
         return failed(ErrorCode::BadInput, "this is not a logon name, UPN or email address");
     };
@@ -317,9 +321,11 @@ async fn named(
         return failed(ErrorCode::NotFound, "this name belongs to another domain");
     }
     match directory.find(&name).await? {
-        Found::Nobody => failed(ErrorCode::NotFound, "no user has this name"),
-        Found::Several => failed(ErrorCode::NotFound, "several users have this name"),
-        Found::One(record) => one(context, connection, directory, ListedUser::from(*record), removal).await,
+        UserLookup::NotFound => failed(ErrorCode::NotFound, "no user has this name"),
+        UserLookup::Ambiguous => failed(ErrorCode::NotFound, "several users have this name"),
+        UserLookup::One(record) => {
+            one(context, connection, directory, ListedUser::from(*record), removal).await
+        }
     }
 }
 
@@ -328,23 +334,27 @@ async fn one(
     connection: &DomainConnection,
     directory: &Arc<dyn Directory>,
     listed: ListedUser,
-    removal: &Removal<'_>,
-) -> Result<Plan, Stopped> {
+    removal: &ProfileRemoval<'_>,
+) -> Result<ProfileAction, ProfileTaskError> {
     let user = &listed.user;
     let name = name_of(connection, &listed.account);
     // Credentials belong to this realm, whatever the attribute holds.
     let had_credentials = remove_credentials(context, &listed, &name, removal).await?;
     let held = match directory.read_profile(user).await {
-        Ok(held) if held.value.is_none() && had_credentials => return Ok(Plan::Settled(Outcome::Changed)),
-        Ok(held) if held.value.is_none() => return Ok(Plan::Settled(Outcome::Unchanged)),
+        Ok(held) if held.value.is_none() && had_credentials => {
+            return Ok(ProfileAction::Done(ProfileOutcome::Changed));
+        }
+        Ok(held) if held.value.is_none() => return Ok(ProfileAction::Done(ProfileOutcome::Unchanged)),
         Ok(held) => held,
-        Err(error) => return about(&name, error).map(Plan::Settled),
+        Err(error) => return about(&name, error).map(ProfileAction::Done),
     };
-    if !removal.unreadable && matches!(profile_store::open(&context.ports, user, &held), Stored::Foreign) {
+    if !removal.unreadable
+        && matches!(profile_store::open(&context.ports, user, &held), StoredProfile::Foreign)
+    {
         let why = "it cannot be decrypted and may belong to another realm; it was not changed";
         let problem = UserProblem::new(&name, ErrorCode::ForeignValue, why);
-        return Ok(Plan::Settled(Outcome::Failed(problem)));
+        return Ok(ProfileAction::Done(ProfileOutcome::Failed(problem)));
     }
     let directory = Arc::clone(directory);
-    Ok(Plan::Write(Write { directory, user: listed.user, name, held, next: None }))
+    Ok(ProfileAction::Write(ProfileWrite { directory, user: listed.user, name, held, next: None }))
 }

@@ -2,36 +2,43 @@
 //!
 //! Invariants: the cluster accepts each authenticator once; a ticket names a user of the connection's own domain only.
 
-use super::{Admission, Identified, admit, refused};
+use super::{IdentifiedUser, SignInDecision, admit, refused};
 use crate::attempt::limits;
-use crate::failure::Failure;
-use crate::methods::exchanges::Exchanges;
+use crate::error::AppError;
+use crate::methods::exchanges::ExchangeRunner;
 use crate::ports::Ports;
 use crate::users;
 use crate::users::DirectoryMatches;
-use crate::visitor::origin::Origin;
+use crate::visitor::origin::VisitorOrigin;
 use crate::visitor::session::SignInMethod;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::config::{DirectoryEndpoint, DomainConnection, LdapsSettings, RealmConfig};
 use passquorum_domain::directory::{DistinguishedName, LoginName};
-use passquorum_domain::ports::{Directory, Found};
+use passquorum_domain::ports::{Directory, UserLookup};
 use passquorum_domain::state::audit::{Actor, Site};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::ExchangeId;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::Span;
-use passquorum_factors::kerberos::{KerberosError, KerberosPrincipal, KerberosRequest, Service, TOLERANCE};
+use passquorum_factors::kerberos::{
+    KerberosError, KerberosPrincipal, KerberosRequest, KerberosService, MAX_CLOCK_SKEW,
+};
 use std::collections::BTreeSet;
 use uuid::Uuid;
 
 /// How long the cluster remembers an authenticator: as long as it can be valid, and as long again for the nodes' clocks.
-const REMEMBERED: Span = Span(4 * TOLERANCE.0);
+const REPLAY_CACHE_TTL: Span = Span(4 * MAX_CLOCK_SKEW.0);
 
 /// Checks the token of an `Authorization: Negotiate` header. Fails with [`ErrorCode::WrongCredentials`] if it identifies no user; the audit
 /// has the cause.
-pub async fn sign_in(ports: &Ports, site: Site, token: &str, origin: Origin) -> Result<Admission, Failure> {
+pub async fn sign_in(
+    ports: &Ports,
+    site: Site,
+    token: &str,
+    origin: VisitorOrigin,
+) -> Result<SignInDecision, AppError> {
     let source = limits::count_source(ports, origin).await?;
     let config = ports.current_config().await?;
     match identify(ports, &config, token, origin).await? {
@@ -41,20 +48,20 @@ pub async fn sign_in(ports: &Ports, site: Site, token: &str, origin: Origin) -> 
                 ports,
                 &config,
                 site,
-                Identified { name, matches, way: SignInMethod::Kerberos, claimed: None },
+                IdentifiedUser { name, matches, way: SignInMethod::Kerberos, claimed: None },
                 origin,
             )
             .await
         }
         Err(cause) => {
             let note = format!("Kerberos from {origin}: {cause}");
-            Err(refused(ports, site, &note, Failure::new(ErrorCode::WrongCredentials).because(cause)).await)
+            Err(refused(ports, site, &note, AppError::new(ErrorCode::WrongCredentials).because(cause)).await)
         }
     }
 }
 
 #[derive(Debug, thiserror::Error)]
-enum Cause {
+enum KerberosSignInError {
     #[error(transparent)]
     Ticket(#[from] KerberosError),
     #[error("the connection finds no user with the SID {0}")]
@@ -67,30 +74,30 @@ async fn identify(
     ports: &Ports,
     config: &RealmConfig,
     token: &str,
-    origin: Origin,
-) -> Result<Result<(String, DirectoryMatches), Cause>, Failure> {
+    origin: VisitorOrigin,
+) -> Result<Result<(String, DirectoryMatches), KerberosSignInError>, AppError> {
     let token = STANDARD.decode(token).unwrap_or_default();
     let request = match KerberosRequest::parse(&token) {
         Ok(request) => request,
         Err(error) => return Ok(Err(error.into())),
     };
-    let mut cause = Cause::Ticket(KerberosError::OtherDomain);
+    let mut cause = KerberosSignInError::Ticket(KerberosError::OtherDomain);
     for domain in &config.general.factors.staff.kerberos {
         let Some(connection) = config.connection(domain.connection) else { continue };
         let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { continue };
         let Some(realm) = ldaps.base.dns_domain().filter(|realm| request.is_for(realm)) else { continue };
         let directory = ports.directories.open(connection.id).await?;
         let password =
-            ports.vault.open(Purpose::ServiceAccount, connection.id.0.as_bytes(), &ldaps.bind_password)?;
+            ports.vault.open(KeyPurpose::ServiceAccount, connection.id.0.as_bytes(), &ldaps.bind_password)?;
         let names = access_names(connection, ldaps, &*directory).await?;
         let client = match request
-            .accept(&Service { realm: &realm, names: &names, password: &password }, ports.now())
+            .accept(&KerberosService { realm: &realm, names: &names, password: &password }, ports.now())
         {
             Ok(client) => client,
             Err(error) => {
                 // Another connection to the domain may have another access account, which explains nothing.
                 if error != KerberosError::WrongKey
-                    || matches!(cause, Cause::Ticket(KerberosError::OtherDomain))
+                    || matches!(cause, KerberosSignInError::Ticket(KerberosError::OtherDomain))
                 {
                     cause = error.into();
                 }
@@ -98,12 +105,12 @@ async fn identify(
             }
         };
         let Some(matches) = user(ports, config, &*directory, &client.sid).await? else {
-            cause = Cause::NoSuchUser(client.sid);
+            cause = KerberosSignInError::NoSuchUser(client.sid);
             continue;
         };
         let name = format!("{}@{}", matches.first.record.account, realm.to_uppercase());
         let is_new = use_up(ports, &client, &matches, format!("{name} from {origin}")).await?;
-        return Ok(if is_new { Ok((name, matches)) } else { Err(Cause::Replayed(name)) });
+        return Ok(if is_new { Ok((name, matches)) } else { Err(KerberosSignInError::Replayed(name)) });
     }
     Ok(Err(cause))
 }
@@ -113,7 +120,7 @@ async fn access_names(
     connection: &DomainConnection,
     ldaps: &LdapsSettings,
     directory: &dyn Directory,
-) -> Result<Vec<String>, Failure> {
+) -> Result<Vec<String>, AppError> {
     let first_part = |address: &str| address.rsplit_once('@').map(|(name, _)| name.to_owned());
     let value = ldaps.bind_name.clone();
     // The account may be outside the connection's base. Then its name in the settings has to do.
@@ -129,10 +136,10 @@ async fn access_names(
         }
     };
     let names: BTreeSet<_> = match directory.find(&wanted).await? {
-        Found::One(record) if connection.signs_in_as(&record) => {
+        UserLookup::One(record) if connection.signs_in_as(&record) => {
             record.upn.as_deref().and_then(first_part).into_iter().chain([record.account.clone()]).collect()
         }
-        Found::One(_) | Found::Several | Found::Nobody => typed.into_iter().collect(),
+        UserLookup::One(_) | UserLookup::Ambiguous | UserLookup::NotFound => typed.into_iter().collect(),
     };
     Ok(names.into_iter().collect())
 }
@@ -142,11 +149,11 @@ async fn user(
     config: &RealmConfig,
     directory: &dyn Directory,
     sid: &str,
-) -> Result<Option<DirectoryMatches>, Failure> {
+) -> Result<Option<DirectoryMatches>, AppError> {
     let name = LoginName::Value { domain: None, attribute: "objectSid".to_owned(), value: sid.to_owned() };
     Ok(match directory.find(&name).await? {
-        Found::One(record) => users::matches_of(ports, config, &record.user).await?,
-        Found::Several | Found::Nobody => None,
+        UserLookup::One(record) => users::matches_of(ports, config, &record.user).await?,
+        UserLookup::Ambiguous | UserLookup::NotFound => None,
     })
 }
 
@@ -156,9 +163,9 @@ async fn use_up(
     client: &KerberosPrincipal,
     matches: &DirectoryMatches,
     note: String,
-) -> Result<bool, Failure> {
+) -> Result<bool, AppError> {
     let subject = users::subject(ports, matches.user())?;
-    let until = ports.now().plus(REMEMBERED);
-    let exchanges = Exchanges { ports, subject, actor: Actor::User(subject), note, until };
+    let until = ports.now().plus(REPLAY_CACHE_TTL);
+    let exchanges = ExchangeRunner { ports, subject, actor: Actor::User(subject), note, until };
     exchanges.begin(ExchangeId(Uuid::from_bytes(client.authenticator)), ExchangeKind::SignIn).await
 }

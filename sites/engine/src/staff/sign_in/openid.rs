@@ -3,41 +3,41 @@
 //! Invariants: a trip gives one session at most, so a repeated return cannot get round a sign-out; a session is only as fresh as the
 //! sign-in at the issuer.
 
-use super::{Admission, Identified, PendingSignIn, admit, refused};
+use super::{IdentifiedUser, PendingSignIn, SignInDecision, admit, refused};
 use crate::app::App;
 use crate::attempt::limits;
-use crate::failure::Failure;
-use crate::locale::Key;
-use crate::methods::exchanges::Exchanges;
-use crate::methods::openid::{RealmIssuer, Refused};
+use crate::error::AppError;
+use crate::locale::MessageKey;
+use crate::methods::exchanges::ExchangeRunner;
+use crate::methods::openid::{IssuerRefusal, RealmIssuer};
 use crate::ports::Ports;
 use crate::users;
 use crate::users::UserMatch;
-use crate::visitor::session::{BrowserId, GroupMark, STAFF_SESSION, SignInMethod};
-use crate::visitor::{Form, Visitor};
+use crate::visitor::session::{BrowserId, GroupHash, STAFF_SESSION_TTL, SignInMethod};
+use crate::visitor::{FormData, Visitor};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use passquorum_domain::authentication::exchange::ExchangeKind;
 use passquorum_domain::config::RealmConfig;
-use passquorum_domain::config::factors::{ClaimedGroup, Issuer};
+use passquorum_domain::config::factors::{ClaimedGroup, OidcIssuer};
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::Identifier;
 use passquorum_domain::ports::fresh_uuid;
 use passquorum_domain::state::audit::{Actor, Site};
 use passquorum_domain::types::error_code::ErrorCode;
 use passquorum_domain::types::ids::{ExchangeId, KeyedHash};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
-use passquorum_factors::openid::{Flow, IdToken, Identity};
+use passquorum_factors::openid::{AuthorizationFlow, IdToken, OpenIdIdentity};
 use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 /// How long the user has at the issuer.
-const LIFE: Span = Span::minutes(10);
+const AUTHORIZATION_TTL: Span = Span::minutes(10);
 /// How long a request waits for the node that admits the user.
 const ADMISSION_TIMEOUT: Span = Span::seconds(20);
 /// The longest ID token that the result of an exchange has room for.
-const TOKEN: usize = 4000;
+const MAX_ID_TOKEN_LEN: usize = 4000;
 
 /// One trip of a browser to an issuer. It needs no seal: its secrets derive from all of it, so a changed one is another trip.
 #[derive(Serialize, Deserialize)]
@@ -51,9 +51,9 @@ pub struct AuthorizationRequest {
 
 /// What the realm keeps of the issuer's answer.
 #[derive(Serialize, Deserialize)]
-struct Answer {
+struct IssuerResponse {
     value: String,
-    groups: Vec<GroupMark>,
+    groups: Vec<GroupHash>,
     /// When the user signed in at the issuer, by this realm's clock.
     signed_in: Timestamp,
     /// For the sign-out at the issuer.
@@ -75,32 +75,42 @@ impl AuthorizationRequest {
         site: Site,
         issuer: Identifier,
         is_fresh: bool,
-    ) -> Result<(Self, String), Failure> {
+    ) -> Result<(Self, String), AppError> {
         let ports = &app.ports;
         let config = ports.current_config().await?;
-        let trip =
-            Self { id: fresh_uuid(&*ports.entropy), site, issuer, expires: ports.now().plus(LIFE), is_fresh };
+        let trip = Self {
+            id: fresh_uuid(&*ports.entropy),
+            site,
+            issuer,
+            expires: ports.now().plus(AUTHORIZATION_TTL),
+            is_fresh,
+        };
         let link = trip.at(&config)?.link(app, &trip.flow(ports, browser)?).await?;
         Ok((trip, link))
     }
 
     /// The value of its cookie.
-    pub fn text(&self) -> Result<String, Failure> {
-        Ok(URL_SAFE_NO_PAD.encode(serde_json::to_vec(self).map_err(Failure::internal)?))
+    pub fn text(&self) -> Result<String, AppError> {
+        Ok(URL_SAFE_NO_PAD.encode(serde_json::to_vec(self).map_err(AppError::internal)?))
     }
 
-    pub fn parse(held: &str, site: Site) -> Result<Self, Failure> {
+    pub fn parse(held: &str, site: Site) -> Result<Self, AppError> {
         let trip = URL_SAFE_NO_PAD.decode(held).ok().and_then(|json| serde_json::from_slice(&json).ok());
-        trip.filter(|trip: &Self| trip.site == site).ok_or_else(|| failure(Refused::Stale))
+        trip.filter(|trip: &Self| trip.site == site).ok_or_else(|| failure(IssuerRefusal::Stale))
     }
 
     /// Takes the return from the issuer. The attempt counts against its source, since no name is known before it.
-    pub async fn finish(&self, app: &App, visitor: &Visitor, form: &Form) -> Result<SignInOutcome, Failure> {
+    pub async fn finish(
+        &self,
+        app: &App,
+        visitor: &Visitor,
+        form: &FormData,
+    ) -> Result<SignInOutcome, AppError> {
         let ports = &app.ports;
         let browser = visitor.browser();
         let origin = visitor.origin();
         if ports.now() >= self.expires {
-            return Err(failure(Refused::Stale));
+            return Err(failure(IssuerRefusal::Stale));
         }
         let config = ports.current_config().await?;
         let at = self.at(&config)?;
@@ -111,7 +121,7 @@ impl AuthorizationRequest {
         let keep = {
             let ports = ports.clone();
             let issuer = at.issuer.clone();
-            move |identity| Answer::of(identity, &issuer, &ports)
+            move |identity| IssuerResponse::of(identity, &issuer, &ports)
         };
         let answer = match at.redeem(app, &exchanges, id, grant, keep).await? {
             Ok(answer) => answer,
@@ -125,21 +135,21 @@ impl AuthorizationRequest {
                 "{name} from {note}: no account has this value in {}, or several have",
                 at.issuer.attribute
             );
-            let failure = Failure::new(ErrorCode::Forbidden).saying(Key("sign-in-no-role"));
+            let failure = AppError::new(ErrorCode::Forbidden).saying(MessageKey("sign-in-no-role"));
             return Err(refused(ports, self.site, &note, failure).await);
         };
         source.take_back(ports).await;
         let is_claimed =
-            |scope: &RoleScope| GroupMark::of(ports, scope).is_ok_and(|mark| answer.groups.contains(&mark));
+            |scope: &RoleScope| GroupHash::of(ports, scope).is_ok_and(|mark| answer.groups.contains(&mark));
         let claimed = at
             .issuer
             .groups_claim
             .as_ref()
             .map(|_| at.issuer.groups.iter().map(scope).filter(is_claimed).collect());
         let subject = users::subject(ports, matches.user())?;
-        let exchanges = Exchanges { subject, actor: Actor::User(subject), ..exchanges };
+        let exchanges = ExchangeRunner { subject, actor: Actor::User(subject), ..exchanges };
         let identified =
-            Identified { name, matches, way: SignInMethod::Issuer(self.issuer.clone()), claimed };
+            IdentifiedUser { name, matches, way: SignInMethod::Issuer(self.issuer.clone()), claimed };
         let ports = ports.clone();
         let site = self.site;
         let work = async move {
@@ -151,21 +161,25 @@ impl AuthorizationRequest {
     }
 
     /// The issuer's answer to this trip, while the realm remembers it.
-    async fn answer(&self, ports: &Ports, browser: BrowserId) -> Option<Answer> {
+    async fn answer(&self, ports: &Ports, browser: BrowserId) -> Option<IssuerResponse> {
         let (exchanges, id) = self.exchange(ports, browser, String::new()).ok()?;
-        exchanges.result::<Result<Answer, Refused>>(id, Span(0)).await.ok()?.ok()
+        exchanges.result::<Result<IssuerResponse, IssuerRefusal>>(id, Span(0)).await.ok()?.ok()
     }
 
-    fn at<'c>(&self, config: &'c RealmConfig) -> Result<RealmIssuer<'c>, Failure> {
+    fn at<'c>(&self, config: &'c RealmConfig) -> Result<RealmIssuer<'c>, AppError> {
         let settings = &config.general.factors;
         let at = RealmIssuer::named(&self.issuer, settings)
             .filter(|_| settings.staff.issuers.contains(&self.issuer));
-        at.ok_or_else(|| Failure::new(ErrorCode::NotFound))
+        at.ok_or_else(|| AppError::new(ErrorCode::NotFound))
     }
 
-    fn flow(&self, ports: &Ports, browser: BrowserId) -> Result<Flow, Failure> {
+    fn flow(&self, ports: &Ports, browser: BrowserId) -> Result<AuthorizationFlow, AppError> {
         let KeyedHash(secret) = self.draw(ports, browser, "flow")?;
-        Ok(if self.is_fresh { Flow::fresh(secret) } else { Flow::single_sign_on(secret) })
+        Ok(if self.is_fresh {
+            AuthorizationFlow::fresh(secret)
+        } else {
+            AuthorizationFlow::single_sign_on(secret)
+        })
     }
 
     /// The one exchange with the issuer. The realm remembers it for as long as the session may last.
@@ -174,30 +188,34 @@ impl AuthorizationRequest {
         ports: &'p Ports,
         browser: BrowserId,
         note: String,
-    ) -> Result<(Exchanges<'p>, ExchangeId), Failure> {
+    ) -> Result<(ExchangeRunner<'p>, ExchangeId), AppError> {
         let subject = self.draw(ports, browser, "subject")?;
-        let until = self.expires.plus(STAFF_SESSION);
+        let until = self.expires.plus(STAFF_SESSION_TTL);
         // The visitor can choose the trip's own id, but not this one.
         let id = ExchangeId(Uuid::from_bytes(subject.0.first_chunk().copied().unwrap_or_default()));
-        Ok((Exchanges { ports, subject, actor: Actor::Anonymous, note, until }, id))
+        Ok((ExchangeRunner { ports, subject, actor: Actor::Anonymous, note, until }, id))
     }
 
-    fn draw(&self, ports: &Ports, browser: BrowserId, purpose: &str) -> Result<KeyedHash, Failure> {
+    fn draw(&self, ports: &Ports, browser: BrowserId, purpose: &str) -> Result<KeyedHash, AppError> {
         let data =
-            serde_json::to_vec(&("passquorum trip", self, browser, purpose)).map_err(Failure::internal)?;
-        Ok(ports.vault.keyed_hash(Purpose::Session, &data)?)
+            serde_json::to_vec(&("passquorum trip", self, browser, purpose)).map_err(AppError::internal)?;
+        Ok(ports.vault.keyed_hash(KeyPurpose::Session, &data)?)
     }
 }
 
-impl Answer {
-    fn of(Identity { value, groups, age, token }: Identity, issuer: &Issuer, ports: &Ports) -> Self {
+impl IssuerResponse {
+    fn of(
+        OpenIdIdentity { value, groups, age, token }: OpenIdIdentity,
+        issuer: &OidcIssuer,
+        ports: &Ports,
+    ) -> Self {
         let claimed = issuer.groups.iter().filter(|group| groups.contains(&group.value));
         Self {
             value,
-            groups: claimed.filter_map(|group| GroupMark::of(ports, &scope(group)).ok()).collect(),
+            groups: claimed.filter_map(|group| GroupHash::of(ports, &scope(group)).ok()).collect(),
             // A sign-in of unknown age is never fresh.
             signed_in: age.map_or(Timestamp(0), |age| ports.now().minus(age)),
-            token: Some(token).filter(|token| token.fits(TOKEN)),
+            token: Some(token).filter(|token| token.fits(MAX_ID_TOKEN_LEN)),
         }
     }
 }
@@ -227,17 +245,17 @@ pub async fn sign_out_link(
 fn entered(
     ports: &Ports,
     browser: BrowserId,
-    admission: Admission,
+    admission: SignInDecision,
     signed_in: Timestamp,
-) -> Result<SignInOutcome, Failure> {
+) -> Result<SignInOutcome, AppError> {
     match admission {
-        Admission::Session(mut staff) => {
+        SignInDecision::Session(mut staff) => {
             if let Some(proof) = &mut staff.proof {
                 proof.at = signed_in;
             }
             staff.seal(ports, browser).map(SignInOutcome::Session)
         }
-        Admission::Pending(pending) => Ok(SignInOutcome::Pending(pending)),
+        SignInDecision::Pending(pending) => Ok(SignInOutcome::Pending(pending)),
     }
 }
 
@@ -245,10 +263,14 @@ fn scope(claimed: &ClaimedGroup) -> RoleScope {
     RoleScope { connection: claimed.connection, group: claimed.group.clone() }
 }
 
-fn failure(why: Refused) -> Failure {
+fn failure(why: IssuerRefusal) -> AppError {
     let code = match why {
-        Refused::Stale | Refused::Declined | Refused::NotFresh | Refused::Weak => ErrorCode::Unauthenticated,
-        Refused::Away | Refused::Clocks | Refused::Unusable => ErrorCode::ServiceFailed,
+        IssuerRefusal::Stale | IssuerRefusal::Declined | IssuerRefusal::NotFresh | IssuerRefusal::Weak => {
+            ErrorCode::Unauthenticated
+        }
+        IssuerRefusal::Unreachable | IssuerRefusal::ClockSkew | IssuerRefusal::Unusable => {
+            ErrorCode::ServiceFailed
+        }
     };
-    Failure::new(code).saying(why.key())
+    AppError::new(code).saying(why.key())
 }

@@ -3,20 +3,22 @@
 //! A wrong password, an unknown name, a missing role and a user who has to use single sign-on get the same answer; only the audit tells
 //! them apart. The one exception: a visitor with a role on the other site learns that their password is right.
 
-use super::{Admission, Identified, Refusal, admit, claimant, is_usable, lockout_policy, refused};
+use super::{
+    IdentifiedUser, SignInDecision, SignInRefusal, admit, claimant, is_usable, lockout_policy, refused,
+};
 use crate::app::App;
-use crate::attempt::{Attempt, AttemptNames, Claimant, limits};
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts, text};
+use crate::attempt::{AttemptIds, Claimant, UncountedAttempt, limits};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts, text};
 use crate::methods::staff_passcode;
-use crate::methods::{Claim, Position};
+use crate::methods::{DialogueState, IdentityClaim};
 use crate::ports::Ports;
 use crate::users;
-use crate::users::roles::Member;
+use crate::users::roles::GroupMember;
 use crate::users::{DirectoryMatch, UserMatch};
 use crate::visitor::session::SignInMethod;
-use crate::visitor::{Form, Visitor};
+use crate::visitor::{FormData, Visitor};
 use passquorum_domain::authentication::method_attempt::GuessableMethod;
 use passquorum_domain::authentication::passcode::PasscodeText;
 use passquorum_domain::authentication::secret::Password;
@@ -28,31 +30,31 @@ use passquorum_domain::types::error_code::ErrorCode;
 use zeroize::Zeroizing;
 
 /// What the form of the sign-in holds.
-pub struct TypedCredentials {
+pub struct SignInCredentials {
     name: LoginName,
     password: Password,
     /// An administrator's passcode, which turns the user's methods on again.
     passcode: Option<Zeroizing<String>>,
 }
 
-pub fn credentials(form: &Form, problems: &mut Problems) -> Option<TypedCredentials> {
+pub fn credentials(form: &FormData, problems: &mut FieldErrors) -> Option<SignInCredentials> {
     let typed = form.text("name").unwrap_or("").trim();
     let name = problems.take("name", LoginName::parse(typed).map_err(|_| text::NAME_INVALID));
     let password = problems.take("password", form.password("password"));
-    let passcode = form.text(staff_passcode::FIELD).filter(|typed| !typed.trim().is_empty());
+    let passcode = form.text(staff_passcode::PASSCODE_FIELD).filter(|typed| !typed.trim().is_empty());
     let passcode = passcode.map(|typed| Zeroizing::new(typed.to_owned()));
-    Some(TypedCredentials { name: name?, password: password?, passcode })
+    Some(SignInCredentials { name: name?, password: password?, passcode })
 }
 
 /// Checks name, password and role. The attempt is committed as counted before the password is checked. Fails with
 /// [`ErrorCode::WrongCredentials`], [`ErrorCode::Locked`] or [`ErrorCode::TooManyRequests`] (with the time in
-/// [`Failure::until`]), or with the error that prevented the check.
+/// [`AppError::until`]), or with the error that prevented the check.
 pub async fn sign_in(
     app: &App,
     visitor: &Visitor,
     site: Site,
-    TypedCredentials { name, password, passcode }: &TypedCredentials,
-) -> Result<Admission, Failure> {
+    SignInCredentials { name, password, passcode }: &SignInCredentials,
+) -> Result<SignInDecision, AppError> {
     let ports = &app.ports;
     let source = visitor.origin();
     let from_source = limits::count_source(ports, source).await?;
@@ -61,9 +63,9 @@ pub async fn sign_in(
     let person = users::find_staff(ports, &config, name).await?;
     let matches = match person {
         // Wrong passwords would lock the access account in the domain, and the realm would lose its directory.
-        UserMatch::One(matches) if matches.is_access_account(&config) => Err(Refusal::AccessAccount),
+        UserMatch::One(matches) if matches.is_access_account(&config) => Err(SignInRefusal::AccessAccount),
         UserMatch::One(matches) => Ok(matches),
-        UserMatch::Nobody | UserMatch::Several => Err(Refusal::NoSuchUser),
+        UserMatch::NotFound | UserMatch::Ambiguous => Err(SignInRefusal::NoSuchUser),
     };
     let (subject, user) = match &matches {
         Ok(matches) => (users::subject(ports, matches.user())?, Some(&matches.first.record.user)),
@@ -85,10 +87,10 @@ pub async fn sign_in(
         None => claimant,
     };
     let method = Some(GuessableMethod::Password);
-    let attempt = Attempt { app, config: &config, claimant, method, operator: None, note: &note };
-    let count = attempt.count(AttemptNames::fresh(ports), Some(from_source));
+    let attempt = UncountedAttempt { app, config: &config, claimant, method, operator: None, note: &note };
+    let count = attempt.count(AttemptIds::fresh(ports), Some(from_source));
     let member = match matches {
-        Ok(matches) => Member { matches, claimed: None },
+        Ok(matches) => GroupMember { matches, claimed: None },
         Err(why) => {
             count.await?.decide(ports, false).await?;
             return Err(refuse(ports, site, &note, why).await);
@@ -105,19 +107,21 @@ pub async fn sign_in(
     let DirectoryMatch { record, directory } = with_role.or(elsewhere).unwrap_or(&matches.first);
     let counted = count.await?;
     let refusal = if is_barred {
-        Some(Refusal::SingleSignOnOnly)
+        Some(SignInRefusal::SingleSignOnOnly)
     } else {
         match directory.check_password(record, password).await? {
-            PasswordCheck::Wrong | PasswordCheck::Barred(_) => Some(Refusal::WrongPassword),
-            PasswordCheck::Right if elsewhere.is_some() && is_usable(matches) => Some(Refusal::OtherSite),
-            _ if with_role.is_none() => Some(Refusal::NoRole),
+            PasswordCheck::Wrong | PasswordCheck::Barred(_) => Some(SignInRefusal::WrongPassword),
+            PasswordCheck::Right if elsewhere.is_some() && is_usable(matches) => {
+                Some(SignInRefusal::OtherSite)
+            }
+            _ if with_role.is_none() => Some(SignInRefusal::NoRole),
             PasswordCheck::Right if is_usable(matches) => None,
-            PasswordCheck::Right | PasswordCheck::RightButMustChange => Some(Refusal::NotUsable),
+            PasswordCheck::Right | PasswordCheck::RightButMustChange => Some(SignInRefusal::NotUsable),
         }
     };
     // A right password without a role stays counted: otherwise this form would be an oracle for passwords. A visitor with a role on
     // the other site can learn there that their password is right.
-    counted.decide(ports, matches!(refusal, None | Some(Refusal::OtherSite))).await?;
+    counted.decide(ports, matches!(refusal, None | Some(SignInRefusal::OtherSite))).await?;
     if let Some(why) = refusal {
         return Err(refuse(ports, site, &note, why).await);
     }
@@ -127,7 +131,7 @@ pub async fn sign_in(
         return Err(wrong_passcode());
     }
     let way = if settings.single_sign_on_only { SignInMethod::Emergency } else { SignInMethod::Password };
-    let identified = Identified { name: name.to_string(), matches: member.matches, way, claimed: None };
+    let identified = IdentifiedUser { name: name.to_string(), matches: member.matches, way, claimed: None };
     admit(ports, &config, site, identified, source).await
 }
 
@@ -138,8 +142,8 @@ fn passcode_claim<'a>(
     claimant: Claimant,
     user: Option<&'a UserRef>,
     note: &str,
-) -> Claim<'a> {
-    Claim {
+) -> IdentityClaim<'a> {
+    IdentityClaim {
         app,
         config,
         user,
@@ -147,7 +151,7 @@ fn passcode_claim<'a>(
         is_stranger: true,
         session: format!("sign-in {} with a passcode", claimant.dialogue),
         expires: app.ports.now(),
-        position: Position::default(),
+        position: DialogueState::default(),
         claimant,
         operator: None,
         origin: visitor.origin(),
@@ -157,15 +161,15 @@ fn passcode_claim<'a>(
     }
 }
 
-fn wrong_passcode() -> Failure {
-    Failure::new(ErrorCode::WrongCredentials).saying(text::WRONG_PASSCODE)
+fn wrong_passcode() -> AppError {
+    AppError::new(ErrorCode::WrongCredentials).saying(text::WRONG_PASSCODE)
 }
 
-async fn refuse(ports: &Ports, site: Site, note: &str, why: Refusal) -> Failure {
-    let failure = Failure::new(ErrorCode::WrongCredentials);
+async fn refuse(ports: &Ports, site: Site, note: &str, why: SignInRefusal) -> AppError {
+    let failure = AppError::new(ErrorCode::WrongCredentials);
     let failure = match (&why, site) {
-        (Refusal::OtherSite, Site::Helpdesk) => failure.saying(Key("role-on-admin")),
-        (Refusal::OtherSite, _) => failure.saying(Key("role-on-helpdesk")),
+        (SignInRefusal::OtherSite, Site::Helpdesk) => failure.saying(MessageKey("role-on-admin")),
+        (SignInRefusal::OtherSite, _) => failure.saying(MessageKey("role-on-helpdesk")),
         _ => failure,
     };
     refused(ports, site, &format!("{note}: {why:?}"), failure).await

@@ -7,18 +7,23 @@ mod enrolment;
 
 pub use enrolment::first_administrator;
 
-use super::{Admission, Refusal, claimant, lockout_policy, record_sign_in, refused, running, session_of};
+use super::{
+    SignInDecision, SignInRefusal, claimant, lockout_policy, record_sign_in, refused, session_check,
+    session_of,
+};
 use crate::app::App;
 use crate::attempt::limits;
-use crate::failure::Failure;
-use crate::failure::problems::Problems;
-use crate::locale::{Key, Texts};
-use crate::methods::{Claim, MethodOutcome, Position, method, openid};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{MessageKey, Texts};
+use crate::methods::{DialogueState, IdentityClaim, MethodOutcome, method, openid};
 use crate::ports::Ports;
 use crate::users::UserMatch;
-use crate::visitor::session::{BrowserId, OperatorSession, SealedCookie, SignInMethod, SignInProof, Staff};
-use crate::visitor::step_form::{Button, StepForm};
-use crate::visitor::{Form, Visitor};
+use crate::visitor::session::{
+    BrowserId, OperatorSession, SealedCookie, SignInMethod, SignInProof, StaffSession,
+};
+use crate::visitor::step_form::{StepButton, StepForm};
+use crate::visitor::{FormData, Visitor};
 use crate::{methods, users};
 use enrolment::EnrolmentStep;
 use passquorum_domain::authentication::exchange::ExchangeKind;
@@ -36,15 +41,15 @@ use serde::{Deserialize, Serialize};
 use uuid::Uuid;
 
 /// How long the user has for the factor.
-const LIFE: Span = Span::minutes(10);
+const PENDING_TTL: Span = Span::minutes(10);
 /// How long a request waits for the node that finishes the sign-in.
 const SIGN_IN_TIMEOUT: Span = Span::seconds(10);
 /// The most characters of a name that the cookie keeps.
-const NAME: usize = 100;
+const MAX_NAME_LEN: usize = 100;
 /// The field with which the user chooses another factor.
-pub(crate) const OTHER: &str = "other-factor";
+pub(crate) const OTHER_FACTOR_FIELD: &str = "other-factor";
 /// The button with which a user who has lost their factors begins to register one.
-const ENROL: &str = "enrol";
+const ENROL_BUTTON: &str = "enrol";
 
 #[derive(Serialize, Deserialize)]
 pub struct PendingSignIn {
@@ -63,9 +68,9 @@ pub struct PendingSignIn {
     policy: Option<PolicyId>,
     /// None if the visitor has only typed a name.
     first: Option<SignInProof>,
-    /// None until [`SigningIn::begin`] has chosen one.
+    /// None until [`SignInContext::begin`] has chosen one.
     factor: Option<Factor>,
-    position: Position,
+    position: DialogueState,
     /// Set while the user registers `factor`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     enrolment: Option<EnrolmentStep>,
@@ -79,11 +84,11 @@ impl PendingSignIn {
     pub(super) fn after(
         ports: &Ports,
         name: &str,
-        staff: Staff,
+        staff: StaffSession,
         first: SignInProof,
         policy: Option<PolicyId>,
     ) -> Self {
-        let Staff { site, user, subject, password_set, .. } = staff;
+        let StaffSession { site, user, subject, password_set, .. } = staff;
         Self {
             user: Some(user),
             password_set,
@@ -95,9 +100,9 @@ impl PendingSignIn {
     fn new(ports: &Ports, site: Site, name: &str, subject: KeyedHash, policy: Option<PolicyId>) -> Self {
         Self {
             id: fresh_uuid(&*ports.entropy),
-            expires: ports.now().plus(LIFE),
+            expires: ports.now().plus(PENDING_TTL),
             site,
-            name: name.chars().take(NAME).collect(),
+            name: name.chars().take(MAX_NAME_LEN).collect(),
             user: None,
             subject,
             password_set: None,
@@ -105,7 +110,7 @@ impl PendingSignIn {
             policy,
             first: None,
             factor: None,
-            position: Position::default(),
+            position: DialogueState::default(),
             enrolment: None,
             language: None,
         }
@@ -115,7 +120,7 @@ impl PendingSignIn {
         self.site
     }
 
-    pub fn seal(&self, ports: &Ports, browser: BrowserId) -> Result<String, Failure> {
+    pub fn seal(&self, ports: &Ports, browser: BrowserId) -> Result<String, AppError> {
         SealedCookie::SignIn.seal_hiding(
             ports,
             browser,
@@ -125,15 +130,16 @@ impl PendingSignIn {
         )
     }
 
-    pub fn open(ports: &Ports, browser: BrowserId, held: &str, site: Site) -> Result<Self, Failure> {
+    pub fn open(ports: &Ports, browser: BrowserId, held: &str, site: Site) -> Result<Self, AppError> {
         let pending: Option<Self> = SealedCookie::SignIn.open(ports, browser, held);
         pending.filter(|pending| pending.site == site).ok_or_else(expired)
     }
 
     /// Records in the audit that the user cannot give a second factor, and returns the failure to show.
-    async fn refuse(&self, ports: &Ports, visitor: &Visitor, failure: Failure) -> Failure {
+    async fn refuse(&self, ports: &Ports, visitor: &Visitor, failure: AppError) -> AppError {
         let way = self.first.as_ref().map(|first| format!(", {first}")).unwrap_or_default();
-        let note = format!("{} from {}{way}: {:?}", self.name, visitor.origin(), Refusal::NoSecondFactor);
+        let note =
+            format!("{} from {}{way}: {:?}", self.name, visitor.origin(), SignInRefusal::NoSecondFactor);
         refused(ports, self.site, &note, failure).await
     }
 
@@ -147,7 +153,7 @@ impl PendingSignIn {
         settings.second_factors.iter().filter(|factor| !is_first_again(factor)).cloned().collect()
     }
 
-    fn factor(&self, config: &RealmConfig) -> Result<Factor, Failure> {
+    fn factor(&self, config: &RealmConfig) -> Result<Factor, AppError> {
         self.factor.clone().filter(|factor| self.accepted(config).contains(factor)).ok_or_else(expired)
     }
 }
@@ -167,19 +173,19 @@ pub enum FactorOutcome {
     /// The value of the session cookie, or the session of a program.
     Session(String),
     Next(Box<PendingSignIn>),
-    Wrong(Box<PendingSignIn>, Problems),
+    Rejected(Box<PendingSignIn>, FieldErrors),
 }
 
 /// One request of a visitor who is signing in.
-pub struct SigningIn<'a> {
+pub struct SignInContext<'a> {
     pub app: &'a App,
     pub visitor: Visitor,
     pub texts: Texts,
 }
 
-impl SigningIn<'_> {
+impl SignInContext<'_> {
     /// Begins a sign-in with a passkey alone, for any name.
-    pub async fn by_passkey(&self, site: Site, name: &LoginName) -> Result<Admission, Failure> {
+    pub async fn by_passkey(&self, site: Site, name: &LoginName) -> Result<SignInDecision, AppError> {
         let ports = &self.app.ports;
         let id = fresh_uuid(&*ports.entropy);
         limits::count_step(ports, self.visitor.origin(), id).await?;
@@ -189,7 +195,7 @@ impl SigningIn<'_> {
         }
         let matches = match users::find_staff(ports, &config, name).await? {
             UserMatch::One(matches) if !matches.is_access_account(&config) => Some(matches),
-            UserMatch::One(_) | UserMatch::Nobody | UserMatch::Several => None,
+            UserMatch::One(_) | UserMatch::NotFound | UserMatch::Ambiguous => None,
         };
         let subject = match &matches {
             Some(matches) => users::subject(ports, matches.user())?,
@@ -202,7 +208,7 @@ impl SigningIn<'_> {
         let user = matches.map(|matches| matches.first.record.user.clone());
         let pending =
             PendingSignIn { id, user, ..PendingSignIn::new(ports, site, &name.to_string(), subject, policy) };
-        Ok(Admission::Pending(Box::new(pending)))
+        Ok(SignInDecision::Pending(Box::new(pending)))
     }
 
     /// Chooses the first factor that the user has, or lets them register one. Fails with [`ErrorCode::Forbidden`] if they can do
@@ -211,20 +217,20 @@ impl SigningIn<'_> {
         &self,
         mut pending: PendingSignIn,
         setup: Option<&str>,
-    ) -> Result<PendingSignIn, Failure> {
+    ) -> Result<PendingSignIn, AppError> {
         let ports = &self.app.ports;
         let config = ports.current_config().await?;
         let Some((factor, _)) = self.offered(&config, &pending).await?.into_iter().next() else {
             if self.begin_enrolment(&config, &mut pending, setup) {
                 return Ok(pending);
             }
-            let failure = Failure::new(ErrorCode::Forbidden).saying(Key("sign-in-no-factor"));
+            let failure = AppError::new(ErrorCode::Forbidden).saying(MessageKey("sign-in-no-factor"));
             return Err(pending.refuse(ports, &self.visitor, failure).await);
         };
         Ok(PendingSignIn { factor: Some(factor), ..pending })
     }
 
-    pub async fn page(&self, pending: &PendingSignIn) -> Result<FactorPage, Failure> {
+    pub async fn page(&self, pending: &PendingSignIn) -> Result<FactorPage, AppError> {
         let config = self.app.ports.current_config().await?;
         if pending.enrolment.is_some() {
             return self.enrolment_page(&config, pending).await;
@@ -233,27 +239,31 @@ impl SigningIn<'_> {
         let claim = self.claim(&config, pending, &factor)?;
         let mut form = method(&factor, &config.general.factors)?.form(&claim).await?;
         if !self.registrable(&config, pending).is_empty() && !form.buttons.is_empty() {
-            form.buttons.push(Button::new(ENROL, self.texts.text("sign-in-enrol")));
+            form.buttons.push(StepButton::new(ENROL_BUTTON, self.texts.text("sign-in-enrol")));
         }
         let mut others = self.offered(&config, pending).await?;
         others.retain(|(other, _)| *other != factor);
         Ok(FactorPage { name: pending.name.clone(), is_second: pending.first.is_some(), form, others })
     }
 
-    pub async fn submit(&self, mut pending: PendingSignIn, form: &Form) -> Result<FactorOutcome, Failure> {
+    pub async fn submit(
+        &self,
+        mut pending: PendingSignIn,
+        form: &FormData,
+    ) -> Result<FactorOutcome, AppError> {
         let config = self.app.ports.current_config().await?;
-        if let Some(other) = form.text(OTHER) {
+        if let Some(other) = form.text(OTHER_FACTOR_FIELD) {
             pending.factor = other.parse().ok();
             pending.factor(&config)?;
             pending.position = pending.position.after(&MethodOutcome::Next(None));
             return Ok(FactorOutcome::Next(Box::new(pending)));
         }
-        if form.text(ENROL).is_some() && self.begin_enrolment(&config, &mut pending, None) {
+        if form.text(ENROL_BUTTON).is_some() && self.begin_enrolment(&config, &mut pending, None) {
             return Ok(FactorOutcome::Next(Box::new(pending)));
         }
         let factor = pending.factor(&config)?;
         // Another site can make a browser send a return, which must not start or spend another factor.
-        if form.text(openid::RETURNED).is_some() && !matches!(factor, Factor::Identity(_)) {
+        if form.text(openid::RETURN_URL_FIELD).is_some() && !matches!(factor, Factor::Identity(_)) {
             return Ok(FactorOutcome::Next(Box::new(pending)));
         }
         if pending.enrolment.is_some() {
@@ -264,8 +274,8 @@ impl SigningIn<'_> {
         let position = pending.position.after(&turn);
         Ok(match turn {
             MethodOutcome::Done => FactorOutcome::Session(self.finish(&pending, &claim, factor).await?),
-            MethodOutcome::Wrong(problems) => {
-                FactorOutcome::Wrong(Box::new(PendingSignIn { position, ..pending }), problems)
+            MethodOutcome::Rejected(problems) => {
+                FactorOutcome::Rejected(Box::new(PendingSignIn { position, ..pending }), problems)
             }
             MethodOutcome::Next(_) => FactorOutcome::Next(Box::new(PendingSignIn { position, ..pending })),
         })
@@ -276,7 +286,7 @@ impl SigningIn<'_> {
         &self,
         config: &RealmConfig,
         pending: &PendingSignIn,
-    ) -> Result<Vec<(Factor, String)>, Failure> {
+    ) -> Result<Vec<(Factor, String)>, AppError> {
         let mut offered = Vec::new();
         for factor in pending.accepted(config) {
             let method = method(&factor, &config.general.factors)?;
@@ -292,9 +302,9 @@ impl SigningIn<'_> {
     async fn finish(
         &self,
         pending: &PendingSignIn,
-        claim: &Claim<'_>,
+        claim: &IdentityClaim<'_>,
         factor: Factor,
-    ) -> Result<String, Failure> {
+    ) -> Result<String, AppError> {
         let ports = self.app.ports.clone();
         let at = self.app.ports.now();
         let proof = match pending.first.clone() {
@@ -307,12 +317,16 @@ impl SigningIn<'_> {
         }
         let user = pending.user.as_ref().ok_or_else(expired)?;
         let Some(member) =
-            running::member(&ports, claim.config, user, pending.password_set, Some(&proof)).await?
+            session_check::member(&ports, claim.config, user, pending.password_set, Some(&proof)).await?
         else {
-            let failure = Failure::new(ErrorCode::Forbidden).saying(Key("sign-in-no-role"));
-            return Err(
-                refused(&ports, pending.site, &format!("{note}: {:?}", Refusal::NotUsable), failure).await
-            );
+            let failure = AppError::new(ErrorCode::Forbidden).saying(MessageKey("sign-in-no-role"));
+            return Err(refused(
+                &ports,
+                pending.site,
+                &format!("{note}: {:?}", SignInRefusal::NotUsable),
+                failure,
+            )
+            .await);
         };
         let (staff, _) = session_of(&ports, claim.config, pending.site, &member, proof, &note).await?;
         let session = if self.visitor.is_program() {
@@ -329,7 +343,7 @@ impl SigningIn<'_> {
         let id = ExchangeId(pending.id);
         exchanges.start(id, ExchangeKind::SignIn, work).await?;
         exchanges.result(id, SIGN_IN_TIMEOUT).await.map_err(|failure| match failure.code {
-            ErrorCode::ServiceFailed => Failure { cause: failure.cause, ..expired() },
+            ErrorCode::ServiceFailed => AppError { cause: failure.cause, ..expired() },
             _ => failure,
         })
     }
@@ -339,9 +353,9 @@ impl SigningIn<'_> {
         config: &'c RealmConfig,
         pending: &'c PendingSignIn,
         factor: &Factor,
-    ) -> Result<Claim<'c>, Failure> {
+    ) -> Result<IdentityClaim<'c>, AppError> {
         let origin = self.visitor.origin();
-        Ok(Claim {
+        Ok(IdentityClaim {
             app: self.app,
             config,
             user: pending.user.as_ref(),
@@ -367,6 +381,6 @@ impl SigningIn<'_> {
     }
 }
 
-fn expired() -> Failure {
-    Failure::new(ErrorCode::SessionExpired).saying(Key("sign-in-expired"))
+fn expired() -> AppError {
+    AppError::new(ErrorCode::SessionExpired).saying(MessageKey("sign-in-expired"))
 }

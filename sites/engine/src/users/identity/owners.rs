@@ -1,12 +1,12 @@
 //! The leader's one-time duty in a realm that reaches feature level 9 with several directories: to record which one owns each id.
 
 use super::{bare_key, is_in_use, qualified_key};
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::directory::{DirectoryId, ObjectGuid, UserId};
-use passquorum_domain::ports::Listing;
-use passquorum_domain::state::State;
+use passquorum_domain::ports::UserFilter;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::Actor;
 use passquorum_domain::state::command::Action;
 use passquorum_domain::state::id_owner::{IdOwner, OwnerRecord, SharedId};
@@ -21,14 +21,14 @@ struct DirectoryListing {
     is_in_use: bool,
 }
 
-type Listings = BTreeMap<DirectoryId, DirectoryListing>;
+type DirectoryListings = BTreeMap<DirectoryId, DirectoryListing>;
 
-pub(crate) fn are_due(state: &State) -> bool {
+pub(crate) fn are_due(state: &RealmState) -> bool {
     state.level() >= FeatureLevel::NINTH && state.lacks_id_owners()
 }
 
 /// Lists all directories and records the owners. The largest becomes the default owner, whose ids need no records.
-pub(crate) async fn record(ports: &Ports) -> Result<(), Failure> {
+pub(crate) async fn record(ports: &Ports) -> Result<(), AppError> {
     let state = ports.current().await?;
     let config = state.config().ok_or(Rejection::NoRealm)?;
     let listings = list_all(ports, &state, config).await?;
@@ -43,18 +43,22 @@ pub(crate) async fn record(ports: &Ports) -> Result<(), Failure> {
     ports.commit_with(Actor::Realm, Action::RecordIdOwners(record), Some(detail)).await.map(drop)
 }
 
-async fn list_all(ports: &Ports, state: &State, config: &RealmConfig) -> Result<Listings, Failure> {
+async fn list_all(
+    ports: &Ports,
+    state: &RealmState,
+    config: &RealmConfig,
+) -> Result<DirectoryListings, AppError> {
     let connections: Vec<_> = config.user_connections().collect();
     // While one directory is down, the others are not listed again and again.
     for connection in &connections {
         ports.directories.open(connection.id).await?.check().await?;
     }
-    let mut listings = Listings::new();
+    let mut listings = DirectoryListings::new();
     for connection in connections {
         let listing = listings.entry(state.directory_of(config, connection)).or_default();
         listing.is_in_use |= is_in_use(config, connection);
         let directory = ports.directories.open(connection.id).await?;
-        let mut pages = directory.list(&Listing::default()).await?;
+        let mut pages = directory.list(&UserFilter::default()).await?;
         while let Some(page) = pages.next().await? {
             listing.ids.extend(page.iter().map(|listed| listed.user.guid));
         }
@@ -65,10 +69,10 @@ async fn list_all(ports: &Ports, state: &State, config: &RealmConfig) -> Result<
 /// The missing records of the ids that the default owner does not get.
 fn plan_exceptions(
     ports: &Ports,
-    state: &State,
-    listings: &Listings,
+    state: &RealmState,
+    listings: &DirectoryListings,
     default: DirectoryId,
-) -> Result<Vec<OwnerRecord>, Failure> {
+) -> Result<Vec<OwnerRecord>, AppError> {
     let others = listings.iter().filter(|(directory, _)| **directory != default);
     let ids: BTreeSet<ObjectGuid> = others.flat_map(|(_, listing)| &listing.ids).copied().collect();
     let mut owned = BTreeMap::<DirectoryId, Vec<KeyedHash>>::new();
@@ -98,7 +102,7 @@ fn plan_exceptions(
 }
 
 /// A directory that serves nobody, such as a clone for tests, costs the users of another one nothing.
-fn possible_owners(listings: &Listings, guid: ObjectGuid) -> Vec<DirectoryId> {
+fn possible_owners(listings: &DirectoryListings, guid: ObjectGuid) -> Vec<DirectoryId> {
     let holders = listings.iter().filter(|(_, listing)| listing.ids.contains(&guid));
     let any_in_use = holders.clone().any(|(_, listing)| listing.is_in_use);
     holders.filter(|(_, listing)| listing.is_in_use == any_in_use).map(|(directory, _)| *directory).collect()

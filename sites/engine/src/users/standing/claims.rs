@@ -1,7 +1,7 @@
 //! Remembers who is staff by an issuer's claim, which the directory does not show. The memory protects a user, and gives no role.
 
 use super::{is_among, staff_groups};
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use crate::users::{self, DirectoryMatches, UserMatch};
 use passquorum_domain::config::RealmConfig;
@@ -18,7 +18,7 @@ pub(crate) async fn remember(
     config: &RealmConfig,
     matches: &DirectoryMatches,
     claimed: &[RoleScope],
-) -> Result<(), Failure> {
+) -> Result<(), AppError> {
     let staff = staff_groups(config);
     if !ports.is_at(FeatureLevel::NINTH) || !claimed.iter().any(|group| is_among(group, &staff)) {
         return Ok(());
@@ -34,13 +34,13 @@ pub(crate) async fn remember(
 }
 
 /// Removes the memory of a user who has lost their role at the issuer.
-pub async fn forget(ports: &Ports, actor: Actor, name: &LoginName) -> Result<(), Failure> {
-    let not_found = |why: &'static str| Err(Failure::new(ErrorCode::NotFound).saying(why));
+pub async fn forget(ports: &Ports, actor: Actor, name: &LoginName) -> Result<(), AppError> {
+    let not_found = |why: &'static str| Err(AppError::new(ErrorCode::NotFound).saying(why));
     let config = ports.current_config().await?;
     let matches = match users::find(ports, &config, name).await? {
         UserMatch::One(matches) => matches,
-        UserMatch::Nobody => return not_found("No user has this name."),
-        UserMatch::Several => {
+        UserMatch::NotFound => return not_found("No user has this name."),
+        UserMatch::Ambiguous => {
             return not_found("Several users have this name. Use DOMAIN\\name or the user principal name.");
         }
     };

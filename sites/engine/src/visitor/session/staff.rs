@@ -4,7 +4,7 @@
 //! sessions from the previous release can be ended too.
 
 use super::{BrowserId, SealedCookie, sealed};
-use crate::failure::Failure;
+use crate::error::AppError;
 use crate::ports::Ports;
 use passquorum_domain::authentication::revocation::RevocationMark;
 use passquorum_domain::authentication::session::SessionId;
@@ -12,23 +12,23 @@ use passquorum_domain::directory::UserRef;
 use passquorum_domain::policy::scope::RoleScope;
 use passquorum_domain::policy::workflow::{Factor, Identifier};
 use passquorum_domain::ports::VaultError;
-use passquorum_domain::state::State;
+use passquorum_domain::state::RealmState;
 use passquorum_domain::state::audit::{Actor, Site};
 use passquorum_domain::state::command::Action;
 use passquorum_domain::types::feature_level::FeatureLevel;
 use passquorum_domain::types::ids::KeyedHash;
 use passquorum_domain::types::language::Language;
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
 use std::fmt;
 
-pub const STAFF_SESSION: Span = Span::hours(1);
+pub const STAFF_SESSION_TTL: Span = Span::hours(1);
 
 /// A signed-in administrator or operator.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Staff {
+pub struct StaffSession {
     /// The site for which the session is valid.
     pub site: Site,
     pub user: UserRef,
@@ -37,7 +37,7 @@ pub struct Staff {
     pub display_name: String,
     /// The groups that gave access to the Admin site at the sign-in. None if a release without roles created the session.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub groups: Option<Vec<GroupMark>>,
+    pub groups: Option<Vec<GroupHash>>,
     /// When the password was last set, as the directory reported at the sign-in.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub password_set: Option<Timestamp>,
@@ -56,7 +56,7 @@ pub struct SignInProof {
     pub way: SignInMethod,
     pub second_factor: Option<Factor>,
     /// The groups that the issuer claimed, if it decides about roles.
-    pub claimed: Option<Vec<GroupMark>>,
+    pub claimed: Option<Vec<GroupHash>>,
 }
 
 /// What identified a member of staff.
@@ -86,9 +86,9 @@ impl fmt::Display for SignInProof {
 
 /// A short hash of a group. A cookie has no room for names.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub struct GroupMark(u64);
+pub struct GroupHash(u64);
 
-impl GroupMark {
+impl GroupHash {
     /// The most groups in a cookie.
     pub const MAX_PER_COOKIE: usize = 40;
 
@@ -102,7 +102,7 @@ impl GroupMark {
         let name = group.group.as_str().to_lowercase();
         let data =
             [b"passquorum administrators: ", group.connection.0.as_bytes().as_slice(), name.as_bytes()];
-        let KeyedHash(hash) = ports.vault.keyed_hash(Purpose::Subject, &data.concat())?;
+        let KeyedHash(hash) = ports.vault.keyed_hash(KeyPurpose::Subject, &data.concat())?;
         Ok(Self(hash.iter().take(8).fold(0, |mark, byte| (mark << 8) | u64::from(*byte))))
     }
 }
@@ -110,17 +110,17 @@ impl GroupMark {
 /// The session of an operator who works through a program.
 #[derive(Serialize, Deserialize)]
 pub struct OperatorSession {
-    pub staff: Staff,
+    pub staff: StaffSession,
     pub language: Option<Language>,
 }
 
 impl OperatorSession {
-    pub fn seal(&self, ports: &Ports, browser: BrowserId) -> Result<String, Failure> {
-        SealedCookie::Operator.seal(ports, browser, ports.now().plus(STAFF_SESSION), self)
+    pub fn seal(&self, ports: &Ports, browser: BrowserId) -> Result<String, AppError> {
+        SealedCookie::Operator.seal(ports, browser, ports.now().plus(STAFF_SESSION_TTL), self)
     }
 }
 
-impl Staff {
+impl StaffSession {
     /// The actor for the audit.
     #[must_use]
     pub fn actor(&self) -> Actor {
@@ -156,9 +156,9 @@ impl Staff {
             || self.proof.as_ref().is_some_and(|proof| ports.now().since(proof.at) < span)
     }
 
-    /// The value of the session cookie for a browser, valid for [`STAFF_SESSION`].
-    pub fn seal(&self, ports: &Ports, browser: BrowserId) -> Result<String, Failure> {
-        Self::cookie(self.site).seal(ports, browser, ports.now().plus(STAFF_SESSION), self)
+    /// The value of the session cookie for a browser, valid for [`STAFF_SESSION_TTL`].
+    pub fn seal(&self, ports: &Ports, browser: BrowserId) -> Result<String, AppError> {
+        Self::cookie(self.site).seal(ports, browser, ports.now().plus(STAFF_SESSION_TTL), self)
     }
 
     /// The session cookie of a site.
@@ -177,22 +177,22 @@ impl Staff {
     }
 
     /// Whether the session with this sealed value was ended early. Also true if this node cannot compute its id.
-    pub fn has_ended(&self, ports: &Ports, state: &State, held: &str) -> bool {
+    pub fn has_ended(&self, ports: &Ports, state: &RealmState, held: &str) -> bool {
         self.is_revoked(state) || name_of(ports, held).is_none_or(|session| state.has_ended(session))
     }
 
-    pub fn is_revoked(&self, state: &State) -> bool {
+    pub fn is_revoked(&self, state: &RealmState) -> bool {
         state.revocation(self.subject).ends(self.revocation, None)
     }
 
     /// Ends a session on every node. Before feature level 7 this does nothing, and the browser can only drop the cookie.
-    pub async fn end(&self, ports: &Ports, held: &str, why: &str) -> Result<(), Failure> {
+    pub async fn end(&self, ports: &Ports, held: &str, why: &str) -> Result<(), AppError> {
         let Some(session) = name_of(ports, held) else { return Ok(()) };
         if ports.consensus.local().level() < FeatureLevel::SEVENTH {
             return Ok(());
         }
         let site = self.site;
-        let until = ports.now().plus(STAFF_SESSION);
+        let until = ports.now().plus(STAFF_SESSION_TTL);
         let action = Action::EndSession { session, site, subject: Some(self.subject), until };
         let detail = Some(ports.seal_detail(&format!("{}: {why}", self.display_name))?);
         ports.commit_with(self.actor(), action, detail).await.map(drop)
@@ -201,5 +201,5 @@ impl Staff {
 
 fn name_of(ports: &Ports, held: &str) -> Option<SessionId> {
     let data = [b"passquorum staff session: ".as_slice(), sealed(held)?.0.as_bytes()].concat();
-    ports.vault.keyed_hash(Purpose::Session, &data).ok().map(SessionId)
+    ports.vault.keyed_hash(KeyPurpose::Session, &data).ok().map(SessionId)
 }

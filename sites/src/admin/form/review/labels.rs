@@ -4,11 +4,11 @@ use super::{NO, YES};
 use passquorum_domain::config::{PathPart, RealmConfig};
 use passquorum_domain::policy::methods::ListedMethod;
 use passquorum_sites_engine::activity;
-use passquorum_sites_engine::configuration::settings::{self, Entry, Setting, fields_of};
+use passquorum_sites_engine::configuration::settings::{self, Setting, SettingInput, fields_of};
 
 /// The members that lead to other settings: the member before it if that matters, the member, its label unless a setting has one,
-/// and the type of its settings in [`settings::ALL`]. A member with the label `-` is left out of labels.
-pub const MEMBERS: &[(&str, &str, &str, &str)] = &[
+/// and the type of its settings in [`settings::ALL_SECTIONS`]. A member with the label `-` is left out of labels.
+pub const MEMBER_LABELS: &[(&str, &str, &str, &str)] = &[
     ("", "general", "General settings", "General"),
     ("", "connections", "Domain", "Connection"),
     ("", "endpoint", "-", ""),
@@ -107,7 +107,11 @@ fn in_words(name: &str) -> String {
 }
 
 pub fn settings_of(schema: &str) -> Vec<Setting> {
-    settings::ALL.iter().filter(|one| one.schema == schema).flat_map(|one| one.settings.concat()).collect()
+    settings::ALL_SECTIONS
+        .iter()
+        .filter(|one| one.schema == schema)
+        .flat_map(|one| one.settings.concat())
+        .collect()
 }
 
 impl FieldLabel {
@@ -144,8 +148,9 @@ impl FieldLabel {
     fn enter(&mut self, name: &str) {
         let parent = std::mem::replace(&mut self.member, name.to_owned());
         let setting = self.settings.iter().find(|setting| setting.field == name).copied();
-        let member =
-            MEMBERS.iter().find(|(before, member, ..)| *member == name && ["", &parent].contains(before));
+        let member = MEMBER_LABELS
+            .iter()
+            .find(|(before, member, ..)| *member == name && ["", &parent].contains(before));
         let kinds = if parent == "activities" { activity::kinds().to_vec() } else { Vec::new() };
         let step = kinds.iter().find(|kind| fields_of(kind).contains_key(name));
         let label = match (step, setting, member) {
@@ -170,13 +175,15 @@ impl FieldLabel {
     /// The label and the value of a row. Each item of a list has a row that says whether it is there.
     pub(super) fn with_value(&self, value: &str, config: &RealmConfig) -> (String, String) {
         let options = match self.setting.map(|setting| setting.entry) {
-            Some(Entry::Choice(options) | Entry::Several(options)) => options,
+            Some(SettingInput::Choice(options) | SettingInput::MultiChoice(options)) => options,
             _ => &[],
         };
         let is_method = ["offered", "Factor", "factor", "caller_factors", "second_factors"]
             .contains(&self.member.as_str());
-        let is_text =
-            matches!(self.setting.map(|setting| setting.entry), Some(Entry::Line | Entry::Paragraphs));
+        let is_text = matches!(
+            self.setting.map(|setting| setting.entry),
+            Some(SettingInput::Line | SettingInput::Paragraphs)
+        );
         let domain =
             config.connections.iter().find(|one| self.member == "connection" && one.id.to_string() == value);
         let shown = match (options.iter().find(|option| option.value == value), domain, value.parse()) {

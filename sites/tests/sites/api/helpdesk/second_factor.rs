@@ -20,7 +20,7 @@ async fn an_operator_registers_an_app_and_signs_in_with_it_once_for_each_code() 
     let shown = step(&desk, &refused["run"], json!({ "passcode": typed })).await.turn();
     let key =
         shown["step"]["fields"].as_array().unwrap().iter().find(|field| field["name"] == "key").unwrap();
-    let key = totp::Key::parse(key["value"].as_str().unwrap()).unwrap();
+    let key = totp::TotpKey::parse(key["value"].as_str().unwrap()).unwrap();
     let first = step(&desk, &shown["run"], json!({ "code": code(desk.world(), &key, 0) })).await.turn();
     assert_eq!(first["display_name"], desk.world().directory.user("hilda").record.display_name);
 

@@ -13,9 +13,9 @@ use crate::openid::{come_back, link};
 use passquorum_domain::config::factors::StaffRole;
 use passquorum_domain::policy::workflow::WorkflowKind;
 use passquorum_domain::types::time::Span;
-use passquorum_factors::passkey::Authenticator;
+use passquorum_factors::passkey::SoftwareAuthenticator;
 use passquorum_factors::totp;
-use passquorum_sites_engine::configuration::ways_in::Asset;
+use passquorum_sites_engine::configuration::attack_paths::AttackAsset;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use uuid::Uuid;
@@ -38,11 +38,11 @@ const ADD_BUTTONS: [(&str, &str); 6] = [
 pub(super) async fn attack(testbed: &Testbed, scenario: &Scenario, mut secrets: CredentialSecrets) -> bool {
     let original = testbed.user(Person::Victim).password;
     let has_won = || testbed.user(Person::Victim).password != original;
-    if !scenario.assets.contains(&Asset::Device) {
+    if !scenario.assets.contains(&AttackAsset::Device) {
         secrets.app = None;
         secrets.passkey = None;
     }
-    if !scenario.assets.contains(&Asset::RecoveryCodes) {
+    if !scenario.assets.contains(&AttackAsset::RecoveryCodes) {
         secrets.codes.clear();
     }
     if scenario.owner == Person::Neighbour {
@@ -58,7 +58,7 @@ pub(super) async fn attack(testbed: &Testbed, scenario: &Scenario, mut secrets: 
 struct Attacker<'t> {
     testbed: &'t Testbed,
     target: Person,
-    assets: BTreeSet<Asset>,
+    assets: BTreeSet<AttackAsset>,
     secrets: CredentialSecrets,
     /// Those for which the attacker has the target's secret, apart from `secrets`.
     stolen_methods: Vec<&'static str>,
@@ -122,7 +122,7 @@ impl<'t> Attacker<'t> {
     async fn take_over(&mut self) -> bool {
         let testbed = self.testbed;
         let original = testbed.user(self.target).password;
-        if self.assets.contains(&Asset::PolicyAdministrator) {
+        if self.assets.contains(&AttackAsset::PolicyAdministrator) {
             self.weaken_policies().await;
         }
         for _ in 0..MAX_ROUNDS {
@@ -134,7 +134,7 @@ impl<'t> Attacker<'t> {
                 }
                 self.run(task).await;
             }
-            if self.assets.contains(&Asset::Operator) {
+            if self.assets.contains(&AttackAsset::Operator) {
                 self.call_helpdesk().await;
             }
             if self.passcode.is_some() {
@@ -248,7 +248,7 @@ impl<'t> Attacker<'t> {
         let page = press(browser, button).await;
         Some(match method {
             "app" => {
-                let key = self.secrets.app.insert(totp::Key::parse(shown(&page)).unwrap());
+                let key = self.secrets.app.insert(totp::TotpKey::parse(shown(&page)).unwrap());
                 browser.post(STEP, &[("code", &code(world, key, 0))]).await
             }
             "recovery-code" => {
@@ -256,7 +256,7 @@ impl<'t> Attacker<'t> {
                 browser.post(STEP, &[]).await
             }
             "passkey" => {
-                let device = Authenticator { seed: [9; 32], origin: SITE.to_owned(), counter: 0 };
+                let device = SoftwareAuthenticator { seed: [9; 32], origin: SITE.to_owned(), counter: 0 };
                 let response = self.secrets.passkey.insert(device).create(&options(&page))?;
                 browser.post(STEP, &[("passkey", &response), ("name", "Spare")]).await
             }
@@ -282,7 +282,7 @@ impl<'t> Attacker<'t> {
                 browser.post(STEP, &[("passkey", &response)]).await
             }
             "provider:sms" => {
-                let is_stolen = self.assets.contains(&Asset::PhoneNumber);
+                let is_stolen = self.assets.contains(&AttackAsset::PhoneNumber);
                 let mut numbers = vec![OWN_NUMBER];
                 numbers.extend(is_stolen.then_some(phone_number(self.target)));
                 press(browser, "send").await;
@@ -320,8 +320,12 @@ impl<'t> Attacker<'t> {
 
     async fn enter_email_code(&self, browser: &mut Browser, request: &[(&str, &str)]) -> Option<Page> {
         let world = &self.testbed.world;
-        let stolen =
-            self.testbed.user(self.target).record.mail.filter(|_| self.assets.contains(&Asset::Mailbox));
+        let stolen = self
+            .testbed
+            .user(self.target)
+            .record
+            .mail
+            .filter(|_| self.assets.contains(&AttackAsset::Mailbox));
         let before = letters(world);
         browser.post(STEP, request).await;
         let email = letters(world).into_iter().find(|email| {

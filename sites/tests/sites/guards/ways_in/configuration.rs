@@ -121,9 +121,9 @@ fn build_proof(plan: &ProofPlan) -> Activity {
     match plan {
         ProofPlan::Single(method) => parse_method(method).activity(),
         ProofPlan::Choice { methods, needs, is_stricter_for_staff } => {
-            let stricter = Privileged { groups: Vec::new(), needs: Requirement::any(2) };
+            let stricter = PrivilegedRequirement { groups: Vec::new(), needs: ProofRequirement::any(2) };
             Activity::AuthenticationMethods(AuthenticationMethods {
-                needs: Requirement::any(*needs),
+                needs: ProofRequirement::any(*needs),
                 privileged: is_stricter_for_staff.then_some(stricter),
                 ..AuthenticationMethods::any_of(methods.iter().copied().map(parse_method).collect())
             })

@@ -5,7 +5,9 @@ use super::scenario::{CredentialHistory, Person, PolicyDesign, STAFF_ASSETS, Sce
 use super::testbed::Testbed;
 use passquorum_domain::policy::workflow::Factor;
 use passquorum_domain::ports::Clock as _;
-use passquorum_sites_engine::configuration::ways_in::{AccountKind, Asset, WayAnalysis, WayIn};
+use passquorum_sites_engine::configuration::attack_paths::{
+    AccountKind, AttackAsset, AttackPath, AttackPathAnalysis,
+};
 use passquorum_sites_engine::users;
 use std::collections::BTreeSet;
 use std::panic::catch_unwind;
@@ -23,7 +25,7 @@ pub(super) enum Violation {
 #[derive(Default)]
 struct Prediction {
     /// A way that the assets allow.
-    way: Option<WayIn>,
+    way: Option<AttackPath>,
     /// Whether that way has to work. The analysis takes the easiest user of a kind, and a guard that never insists on a passkey.
     is_exact: bool,
 }
@@ -53,7 +55,7 @@ async fn judge(scenario: &Scenario) -> Result<bool, Violation> {
     }
 }
 
-async fn predict(testbed: &Testbed, scenario: &Scenario, assets: &BTreeSet<Asset>) -> Prediction {
+async fn predict(testbed: &Testbed, scenario: &Scenario, assets: &BTreeSet<AttackAsset>) -> Prediction {
     let state = testbed.world.consensus.state();
     let config = state.config().unwrap();
     let victim = testbed.find(Person::Victim).await;
@@ -65,7 +67,7 @@ async fn predict(testbed: &Testbed, scenario: &Scenario, assets: &BTreeSet<Asset
 
     let has_namesake = scenario.owner == Person::Neighbour && scenario.has_equal_names;
     let staff = !matches!(scenario.standing, VictimStanding::Ordinary | VictimStanding::Protected);
-    let mut analysis = WayAnalysis::new(config, state.level(), testbed.world.clock.now());
+    let mut analysis = AttackPathAnalysis::new(config, state.level(), testbed.world.clock.now());
     let mut find_way = |has_factor| {
         analysis.ways(policy, AccountKind { staff, has_factor }).into_iter().find(|way| match &way.through {
             None => way.needs.is_subset(assets),
@@ -85,7 +87,7 @@ async fn predict(testbed: &Testbed, scenario: &Scenario, assets: &BTreeSet<Asset
     let is_exact = scenario.owner == Person::Victim
         && scenario.standing != VictimStanding::Protected
         && scenario.credentials != CredentialHistory::Removed
-        && !assets.contains(&Asset::PhoneNumber)
+        && !assets.contains(&AttackAsset::PhoneNumber)
         && !matches!(scenario.policies[index].design, PolicyDesign::List { .. })
         && policy.factors().all(|factor| matches!(factor, Factor::App | Factor::RecoveryCode));
     Prediction { way, is_exact }

@@ -1,9 +1,9 @@
 //! Draws a realm, a victim and an attacker's assets from a seed. Drawing is cheap, so tests can search the seeds.
 
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
-use passquorum_domain::policy::preset::Preset;
-use passquorum_domain::policy::workflow::Registrable;
-use passquorum_sites_engine::configuration::ways_in::Asset;
+use passquorum_domain::policy::preset::PolicyPreset;
+use passquorum_domain::policy::workflow::RegistrableMethod;
+use passquorum_sites_engine::configuration::attack_paths::AttackAsset;
 use std::collections::BTreeSet;
 
 /// The first five need no service or authenticator. The password is first, since a policy's list cannot have it.
@@ -20,25 +20,25 @@ pub(super) const METHODS: [&str; 11] = [
     "provider:token",
     "identity:corp",
 ];
-pub(super) const STAFF_ASSETS: [Asset; 2] = [Asset::Operator, Asset::PolicyAdministrator];
+pub(super) const STAFF_ASSETS: [AttackAsset; 2] = [AttackAsset::Operator, AttackAsset::PolicyAdministrator];
 
 /// What an attacker steals to pass a method.
-pub(super) fn asset_for(method: &str) -> Asset {
+pub(super) fn asset_for(method: &str) -> AttackAsset {
     match method {
-        "password" => Asset::Password,
-        "questions" => Asset::Answers,
-        "email-code" => Asset::Mailbox,
-        "recovery-code" => Asset::RecoveryCodes,
-        "provider:sms" => Asset::PhoneNumber,
-        "identity:corp" => Asset::OutsideAccount,
-        _ => Asset::Device,
+        "password" => AttackAsset::Password,
+        "questions" => AttackAsset::Answers,
+        "email-code" => AttackAsset::Mailbox,
+        "recovery-code" => AttackAsset::RecoveryCodes,
+        "provider:sms" => AttackAsset::PhoneNumber,
+        "identity:corp" => AttackAsset::OutsideAccount,
+        _ => AttackAsset::Device,
     }
 }
 
 #[derive(Debug)]
 pub(super) struct Scenario {
     pub(super) seed: u64,
-    pub(super) assets: BTreeSet<Asset>,
+    pub(super) assets: BTreeSet<AttackAsset>,
     /// Whose secrets the assets are. The attacker always wants the victim's account.
     pub(super) owner: Person,
     pub(super) standing: VictimStanding,
@@ -102,7 +102,7 @@ pub(super) struct PolicyPlan {
 
 #[derive(Debug)]
 pub(super) enum PolicyDesign {
-    Preset { preset: Preset, has_passkeys: bool },
+    Preset { preset: PolicyPreset, has_passkeys: bool },
     List { methods: Vec<&'static str>, helpdesk: HelpdeskPlan },
     Workflows { reset: ProofPlan, registrations: [RegistrationPlan; 2], helpdesk: HelpdeskPlan },
 }
@@ -117,7 +117,7 @@ pub(super) enum ProofPlan {
 pub(super) struct RegistrationPlan {
     pub(super) proof: ProofPlan,
     /// Without any, the workflow edits the questions.
-    pub(super) offered: Vec<Registrable>,
+    pub(super) offered: Vec<RegistrableMethod>,
 }
 
 #[derive(Debug)]
@@ -135,7 +135,7 @@ impl Scenario {
     }
 
     fn draw(seed: u64) -> Self {
-        use Asset::*;
+        use AttackAsset::*;
         use CredentialHistory::*;
         let mut random = SplitMix(seed);
         let mut policies: Vec<_> = (0..random.pick(&[1, 1, 2])).map(|_| draw_policy(&mut random)).collect();
@@ -172,7 +172,7 @@ impl Scenario {
     }
 
     /// The assets that work on this person's account.
-    pub(super) fn assets_for(&self, person: Person) -> BTreeSet<Asset> {
+    pub(super) fn assets_for(&self, person: Person) -> BTreeSet<AttackAsset> {
         self.assets
             .iter()
             .copied()
@@ -206,7 +206,12 @@ fn draw_policy(random: &mut SplitMix) -> PolicyPlan {
 
 fn draw_design(random: &mut SplitMix) -> PolicyDesign {
     if random.one_in(4) {
-        let preset = random.pick(&[Preset::Standard, Preset::Standard, Preset::Strict, Preset::Classic]);
+        let preset = random.pick(&[
+            PolicyPreset::Standard,
+            PolicyPreset::Standard,
+            PolicyPreset::Strict,
+            PolicyPreset::Classic,
+        ]);
         return PolicyDesign::Preset { preset, has_passkeys: random.one_in(2) };
     }
     let tasks = [HelpdeskTask::ResetPassword, HelpdeskTask::AssignPasscode, HelpdeskTask::RemoveMethod];
@@ -219,7 +224,8 @@ fn draw_design(random: &mut SplitMix) -> PolicyDesign {
         return PolicyDesign::List { methods: random.sample(&METHODS[1..], &[1, 2, 3, 4]), helpdesk };
     }
     let methods = if random.one_in(2) { &METHODS[..5] } else { &METHODS[..] };
-    let registrable = [Registrable::App, Registrable::RecoveryCodes, Registrable::Questions];
+    let registrable =
+        [RegistrableMethod::App, RegistrableMethod::RecoveryCodes, RegistrableMethod::Questions];
     let registrations = std::array::from_fn(|_| RegistrationPlan {
         proof: if random.one_in(2) { ProofPlan::Single("password") } else { draw_proof(random, methods) },
         offered: random.sample(&registrable, &[0, 1, 2, 3]),

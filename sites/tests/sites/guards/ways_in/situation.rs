@@ -4,8 +4,8 @@ use super::scenario::{
     CredentialHistory, METHODS, Person, PolicyDesign, ProofPlan, STAFF_ASSETS, Scenario, VictimStanding,
     asset_for,
 };
-use passquorum_domain::policy::preset::Preset;
-use passquorum_sites_engine::configuration::ways_in::Asset;
+use passquorum_domain::policy::preset::PolicyPreset;
+use passquorum_sites_engine::configuration::attack_paths::AttackAsset;
 
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Situation {
@@ -47,10 +47,11 @@ impl Situation {
             return false;
         }
         let policy = scenario.first_policy(Person::Victim);
-        let is_standard = matches!(policy.design, PolicyDesign::Preset { preset: Preset::Standard, .. });
-        let has = |asset: Asset| scenario.assets.contains(&asset);
-        let has_only = |asset: Asset| scenario.assets.len() == 1 && has(asset);
-        let has_without_staff = |asset: Asset| has(asset) && !STAFF_ASSETS.into_iter().any(has);
+        let is_standard =
+            matches!(policy.design, PolicyDesign::Preset { preset: PolicyPreset::Standard, .. });
+        let has = |asset: AttackAsset| scenario.assets.contains(&asset);
+        let has_only = |asset: AttackAsset| scenario.assets.len() == 1 && has(asset);
+        let has_without_staff = |asset: AttackAsset| has(asset) && !STAFF_ASSETS.into_iter().any(has);
         match self {
             Self::StolenMethod(method) => {
                 matches!(policy.design, PolicyDesign::Workflows { reset: ProofPlan::Single(proof), .. } if proof == method)
@@ -59,29 +60,34 @@ impl Situation {
                     && has_without_staff(asset_for(method))
             }
             Self::HelpdeskReset(_) => {
-                is_standard && !policy.is_delegated && !policy.excludes_protected && has_only(Asset::Operator)
+                is_standard
+                    && !policy.is_delegated
+                    && !policy.excludes_protected
+                    && has_only(AttackAsset::Operator)
             }
             Self::DelegatedPolicy(_) => {
                 policy.is_delegated
                     && !policy.excludes_protected
                     && !policy.denies_administrators
-                    && has_only(Asset::PolicyAdministrator)
+                    && has_only(AttackAsset::PolicyAdministrator)
             }
             Self::ConnectedNamesake(_) => {
                 // With an equal id the account counts as their own, and gets no password.
                 scenario.has_equal_names
                     && scenario.first_policy(Person::Neighbour).delivers
-                    && has_only(Asset::Password)
+                    && has_only(AttackAsset::Password)
             }
             Self::EqualIds => {
                 is_standard
                     && scenario.has_equal_ids
                     && !scenario.has_equal_names
                     && scenario.credentials == CredentialHistory::NeverHad
-                    && has_without_staff(Asset::Device)
+                    && has_without_staff(AttackAsset::Device)
             }
             Self::RemovedFactor => {
-                is_standard && scenario.credentials == CredentialHistory::Removed && has_only(Asset::Password)
+                is_standard
+                    && scenario.credentials == CredentialHistory::Removed
+                    && has_only(AttackAsset::Password)
             }
             Self::MissingAttribute => {
                 let PolicyDesign::List { methods, .. } = &policy.design else { return false };
@@ -89,7 +95,7 @@ impl Situation {
                     && (methods.contains(&"radius") || methods.contains(&"identity:corp"))
                     && scenario.credentials == CredentialHistory::NeverHad
                     && !scenario.has_attributes
-                    && has_only(Asset::Password)
+                    && has_only(AttackAsset::Password)
             }
         }
     }

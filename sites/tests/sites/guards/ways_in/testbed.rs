@@ -13,16 +13,18 @@ use crate::services::{play, played};
 use crate::sign_in::second_factor::group;
 use async_trait::async_trait;
 use passquorum_domain::directory::{DistinguishedName, LoginName, ObjectGuid};
-use passquorum_domain::mail::Notices;
-use passquorum_domain::policy::workflow::{Registrable, WorkflowKind};
-use passquorum_domain::ports::{Clock as _, Datagrams, HttpRequest, HttpResponse, ServiceError, Services};
+use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::policy::workflow::{RegistrableMethod, WorkflowKind};
+use passquorum_domain::ports::{
+    Clock as _, DatagramSocket, ExternalServices, HttpRequest, HttpResponse, ServiceError,
+};
 use passquorum_domain::state::audit::Site;
 use passquorum_domain::types::address::HostPort;
 use passquorum_domain::types::ids::CredentialId;
 use passquorum_domain::types::time::Span;
-use passquorum_factors::passkey::Authenticator;
+use passquorum_factors::passkey::SoftwareAuthenticator;
 use passquorum_factors::totp;
-use passquorum_sites_engine::staff::sign_in::{Identified, admit};
+use passquorum_sites_engine::staff::sign_in::{IdentifiedUser, admit};
 use passquorum_sites_engine::users::{self, DirectoryMatches, UserMatch};
 use passquorum_sites_engine::visitor::session::SignInMethod;
 use std::net::IpAddr;
@@ -40,9 +42,9 @@ pub(super) fn phone_number(person: Person) -> &'static str {
 
 #[derive(Default)]
 pub(super) struct CredentialSecrets {
-    pub(super) app: Option<totp::Key>,
+    pub(super) app: Option<totp::TotpKey>,
     pub(super) codes: Vec<String>,
-    pub(super) passkey: Option<Authenticator>,
+    pub(super) passkey: Option<SoftwareAuthenticator>,
 }
 
 pub(super) struct OutsideServices {
@@ -51,7 +53,7 @@ pub(super) struct OutsideServices {
 }
 
 #[async_trait]
-impl Services for OutsideServices {
+impl ExternalServices for OutsideServices {
     async fn http(&self, request: HttpRequest) -> Result<HttpResponse, ServiceError> {
         if request.url.as_str().starts_with(issuer::URL) {
             self.issuer.http(request).await
@@ -60,7 +62,7 @@ impl Services for OutsideServices {
         }
     }
 
-    async fn udp(&self, server: &HostPort) -> Result<Box<dyn Datagrams>, ServiceError> {
+    async fn udp(&self, server: &HostPort) -> Result<Box<dyn DatagramSocket>, ServiceError> {
         self.providers.udp(server).await
     }
 }
@@ -75,7 +77,7 @@ impl Testbed {
     /// Also returns the credentials of the person whose assets the attacker has.
     pub(super) async fn build(scenario: &Scenario) -> (Self, CredentialSecrets) {
         let world = World::raised();
-        with_mail(&world, Notices::default());
+        with_mail(&world, NoticeRecipients::default());
         connect(&world, SECOND, "OTHER", "DC=other");
         let services = add_services(&world);
         let testbed =
@@ -153,8 +155,12 @@ impl Testbed {
         for person in std::iter::once(Person::Victim).chain(neighbour) {
             register(&node, &self.login_name(person), &self.user(person).password).await;
         }
-        let offered =
-            vec![Registrable::Passkey, Registrable::App, Registrable::Phone, Registrable::RecoveryCodes];
+        let offered = vec![
+            RegistrableMethod::Passkey,
+            RegistrableMethod::App,
+            RegistrableMethod::Phone,
+            RegistrableMethod::RecoveryCodes,
+        ];
         let plan = RegistrationPlan { proof: ProofPlan::Single("password"), offered };
         set_steps(&self.world, WorkflowKind::Register, build_registration(&plan));
         let of_victim = match scenario.credentials {
@@ -201,7 +207,7 @@ impl Testbed {
             VictimStanding::PolicyOperator => join(POLICY_OPERATORS),
             VictimStanding::Protected => directory.edit(VICTIM, |user| user.is_protected = true),
             VictimStanding::ClaimedAdministrator => {
-                let identified = Identified {
+                let identified = IdentifiedUser {
                     name: VICTIM.into(),
                     matches: self.find(Person::Victim).await,
                     way: SignInMethod::Issuer("corp".parse().unwrap()),

@@ -4,8 +4,8 @@ use super::super::realm::accounts;
 use super::mailbox::{Mailbox, ReceivedEmail};
 use super::sample_history;
 use super::wiki::SampleWiki;
-use crate::cli::client::Client;
-use crate::cli::commands::fleet::{DemoNode, Fleet};
+use crate::cli::client::LocalClient;
+use crate::cli::commands::fleet::{DemoNode, NodeFleet};
 use crate::host::env::SystemClock;
 use crate::telemetry::health::NodeStatus;
 use askama::Template;
@@ -26,15 +26,15 @@ use tokio::sync::Mutex;
 
 const STATUS_TIMEOUT: Duration = Duration::from_secs(1);
 
-pub(super) struct Guide {
-    pub(super) fleet: Arc<Mutex<Fleet>>,
+pub(super) struct TourGuide {
+    pub(super) fleet: Arc<Mutex<NodeFleet>>,
     pub(super) nodes: Vec<DemoNode>,
     pub(super) mailbox: Mailbox,
     pub(super) wiki: SampleWiki,
     pub(super) origin: String,
 }
 
-type Shared = State<Arc<Guide>>;
+type GuideState = State<Arc<TourGuide>>;
 
 #[derive(Template)]
 #[template(path = "tour/guide.html")]
@@ -86,8 +86,8 @@ struct NodeState {
     badge: (&'static str, &'static str),
 }
 
-pub(super) fn routes(guide: Guide) -> Router {
-    let page = async |State(guide): Shared| {
+pub(super) fn routes(guide: TourGuide) -> Router {
+    let page = async |State(guide): GuideState| {
         render(&GuidePage {
             nodes: guide.nodes().await,
             code: code(),
@@ -99,16 +99,16 @@ pub(super) fn routes(guide: Guide) -> Router {
         .route("/", get(page))
         .route(
             "/tour/nodes",
-            get(async |State(guide): Shared| render(&NodesFragment { nodes: guide.nodes().await })),
+            get(async |State(guide): GuideState| render(&NodesFragment { nodes: guide.nodes().await })),
         )
         .route("/tour/code", get(async || render(&CodeFragment { code: code() })))
         .route(
             "/tour/emails",
-            get(async |State(guide): Shared| render(&EmailsFragment { emails: guide.emails() })),
+            get(async |State(guide): GuideState| render(&EmailsFragment { emails: guide.emails() })),
         )
         .route(
             "/tour/wiki",
-            get(async |State(guide): Shared| render(&WikiFragment { changes: guide.wiki.changes() })),
+            get(async |State(guide): GuideState| render(&WikiFragment { changes: guide.wiki.changes() })),
         )
         .route("/tour/nodes/{id}/{action}", post(control))
         .with_state(Arc::new(guide))
@@ -125,10 +125,10 @@ fn code() -> String {
     sample_history::app_key().code(totp::step_at(SystemClock.now())).to_string()
 }
 
-impl Guide {
+impl TourGuide {
     async fn nodes(&self) -> Vec<NodeState> {
         let state = async |node: &DemoNode| {
-            let client = Client::of(node.config.data.clone());
+            let client = LocalClient::of(node.config.data.clone());
             let is_running = node.pid().is_some();
             let status = tokio::time::timeout(STATUS_TIMEOUT, client.get::<NodeStatus>("/status")).await;
             let badge = match status.ok().and_then(Result::ok).map(|status| status.cluster) {
@@ -155,7 +155,7 @@ impl Guide {
     }
 }
 
-async fn control(State(guide): Shared, Path((id, action)): Path<(u64, String)>) -> Response {
+async fn control(State(guide): GuideState, Path((id, action)): Path<(u64, String)>) -> Response {
     let Some(node) = guide.nodes.iter().find(|node| node.id == id) else {
         return StatusCode::NOT_FOUND.into_response();
     };

@@ -1,20 +1,20 @@
 //! A month of sample history. The new realm's clock starts a month ago and runs through the days, so the records are ordinary
 //! commands and their hash chain is whole. Each has the detail *Sample data*.
 
-use crate::cli::commands::Failure;
+use crate::cli::commands::CliError;
 use crate::host::env::{SystemClock, SystemEntropy};
 use crate::keys::bootstrap::FIRST_NODE;
 use crate::keys::keyring::Keyring;
 use passquorum_domain::authentication::credential::{Credential, CredentialKind};
 use passquorum_domain::config::{ConfigChange, RealmConfig};
 use passquorum_domain::directory::ListedUser;
-use passquorum_domain::mail::MailResult;
+use passquorum_domain::email::EmailResult;
 use passquorum_domain::ports::{Clock, Consensus as _, Vault as _, fresh_uuid};
 use passquorum_domain::state::audit::{Actor, AuditEvent};
 use passquorum_domain::state::command::{Action, Command};
 use passquorum_domain::state::ticket::{TicketKind, TicketResult};
-use passquorum_domain::types::ids::{CredentialId, KeyedHash, MailId, RequestId, TicketId};
-use passquorum_domain::types::sealed::Purpose;
+use passquorum_domain::types::ids::{CredentialId, EmailId, KeyedHash, RequestId, TicketId};
+use passquorum_domain::types::sealed::KeyPurpose;
 use passquorum_domain::types::time::{Span, Timestamp};
 use passquorum_factors::totp;
 use passquorum_raft::Cluster;
@@ -24,15 +24,15 @@ use rand::seq::SliceRandom as _;
 use rand::{Rng as _, SeedableRng as _};
 use std::sync::atomic::{AtomicU64, Ordering};
 
-const DAYS: u32 = 30;
-const DAY: u64 = Span::days(1).0;
-const DETAIL: &str = "Sample data";
+const HISTORY_DAYS: u32 = 30;
+const MILLIS_PER_DAY: u64 = Span::days(1).0;
+const RECORD_DETAIL: &str = "Sample data";
 /// How the logon name of a sample user begins.
-pub(super) const SAMPLE: &str = "sample";
+pub(super) const SAMPLE_USER_PREFIX: &str = "sample";
 
 /// The key of alice's authenticator app. It is public, like the demo's passwords.
-pub(super) fn app_key() -> totp::Key {
-    totp::Key::new(b"the sample app of the tour......")
+pub(super) fn app_key() -> totp::TotpKey {
+    totp::TotpKey::new(b"the sample app of the tour......")
 }
 
 /// A clock that stands still between the records.
@@ -40,7 +40,9 @@ pub(super) struct SampleClock(AtomicU64);
 
 impl SampleClock {
     pub(super) fn a_month_ago() -> Self {
-        Self(AtomicU64::new(SystemClock.now().minus(Span::days(DAYS)).0 / DAY * DAY))
+        Self(AtomicU64::new(
+            SystemClock.now().minus(Span::days(HISTORY_DAYS)).0 / MILLIS_PER_DAY * MILLIS_PER_DAY,
+        ))
     }
 
     /// It never goes back, and never passes the real time.
@@ -67,20 +69,20 @@ impl<'a> SampleHistory<'a> {
         Self { cluster, keyring, clock, random: SmallRng::seed_from_u64(1) }
     }
 
-    pub(super) async fn configure(&self, config: RealmConfig) -> Result<(), Failure> {
+    pub(super) async fn configure(&self, config: RealmConfig) -> Result<(), CliError> {
         let base = self.cluster.local().config().map(|config| config.revision).unwrap_or_default();
         let change = Action::change_config(base, ConfigChange::Replace(Box::new(config)));
         self.propose(Actor::LocalOperator(FIRST_NODE), change).await
     }
 
-    pub(super) async fn write(mut self, users: &[ListedUser]) -> Result<(), Failure> {
+    pub(super) async fn write(mut self, users: &[ListedUser]) -> Result<(), CliError> {
         let subjects = |name: &str| {
             let named = users.iter().filter(|user| user.account.starts_with(name));
             named
-                .map(|user| self.keyring.keyed_hash(Purpose::Subject, &user.user.guid.0))
+                .map(|user| self.keyring.keyed_hash(KeyPurpose::Subject, &user.user.guid.0))
                 .collect::<Result<Vec<_>, _>>()
         };
-        let samples = subjects(SAMPLE)?;
+        let samples = subjects(SAMPLE_USER_PREFIX)?;
         let operators = subjects("hugo")?;
         for alice in subjects("alice")? {
             self.register(alice, CredentialKind::App, app_key()).await?;
@@ -90,14 +92,14 @@ impl<'a> SampleHistory<'a> {
             self.clock.advance_to(self.clock.now().plus(Span::minutes(4)));
             registered.extend(self.register_sample(user).await?.map(|kind| (user, kind)));
         }
-        for day in (self.clock.now().0 / DAY + 1)..=SystemClock.now().0 / DAY {
+        for day in (self.clock.now().0 / MILLIS_PER_DAY + 1)..=SystemClock.now().0 / MILLIS_PER_DAY {
             self.write_day(day, &registered, &operators).await?;
         }
         Ok(())
     }
 
     /// Returns the method that the user resets with, if they register at all. Nobody holds their secrets.
-    async fn register_sample(&mut self, user: KeyedHash) -> Result<Option<CredentialKind>, Failure> {
+    async fn register_sample(&mut self, user: KeyedHash) -> Result<Option<CredentialKind>, CliError> {
         let kinds: &[_] = match self.random.gen_range(0..100) {
             0..14 => &[],
             14..45 => &[CredentialKind::Passkey],
@@ -117,8 +119,8 @@ impl<'a> SampleHistory<'a> {
         day: u64,
         users: &[(KeyedHash, CredentialKind)],
         operators: &[KeyedHash],
-    ) -> Result<(), Failure> {
-        let start = Timestamp(day * DAY);
+    ) -> Result<(), CliError> {
+        let start = Timestamp(day * MILLIS_PER_DAY);
         self.clock.advance_to(start);
         self.record(Actor::LocalOperator(FIRST_NODE), AuditEvent::BackupBegun, None).await?;
         let visits = match day % 7 {
@@ -141,8 +143,8 @@ impl<'a> SampleHistory<'a> {
             )
             .await?;
             if visit == 0 && day.is_multiple_of(6) {
-                let mail = MailId(fresh_uuid(&SystemEntropy));
-                let result = MailResult::Refused { code: 550 };
+                let mail = EmailId(fresh_uuid(&SystemEntropy));
+                let result = EmailResult::Refused { code: 550 };
                 self.record(Actor::Realm, AuditEvent::MailClosed(mail, result), Some(user)).await?;
             }
         }
@@ -154,7 +156,7 @@ impl<'a> SampleHistory<'a> {
         user: KeyedHash,
         method: CredentialKind,
         actor: Actor,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), CliError> {
         let task = match self.random.gen_range(0..10) {
             0..3 => TicketKind::Unlock,
             3..5 if actor == Actor::User(user) => TicketKind::Change,
@@ -186,10 +188,10 @@ impl<'a> SampleHistory<'a> {
         subject: KeyedHash,
         kind: CredentialKind,
         secret: impl serde::Serialize,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), CliError> {
         let id = CredentialId(fresh_uuid(&SystemEntropy));
-        let content = credentials::seal(self.keyring, subject, id, DETAIL.to_owned(), secret)?;
-        let count = if kind == CredentialKind::RecoveryCodes { Credential::CODES } else { 0 };
+        let content = credentials::seal(self.keyring, subject, id, RECORD_DETAIL.to_owned(), secret)?;
+        let count = if kind == CredentialKind::RecoveryCodes { Credential::RECOVERY_CODE_COUNT } else { 0 };
         let codes = (0..count).map(|_| KeyedHash(self.random.r#gen())).collect();
         let credential = Credential {
             id,
@@ -209,13 +211,13 @@ impl<'a> SampleHistory<'a> {
         actor: Actor,
         event: AuditEvent,
         subject: Option<KeyedHash>,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), CliError> {
         self.propose(actor, Action::Record { event, subject }).await
     }
 
-    async fn propose(&self, actor: Actor, action: Action) -> Result<(), Failure> {
+    async fn propose(&self, actor: Actor, action: Action) -> Result<(), CliError> {
         let at = self.clock.now();
-        let detail = self.keyring.seal(Purpose::AuditDetail, &[], DETAIL.as_bytes())?;
+        let detail = self.keyring.seal(KeyPurpose::AuditDetail, &[], RECORD_DETAIL.as_bytes())?;
         let request = RequestId::internal(at, fresh_uuid(&SystemEntropy));
         self.cluster.propose(Command { request, at, actor, detail: Some(detail), action }).await??;
         Ok(())

@@ -1,19 +1,19 @@
 //! The tour's realm: the demo's accounts and a few hundred sample users, under the preset `standard` with a full helpdesk.
 
 use super::super::realm;
-use super::sample_history::{SAMPLE, SampleClock, SampleHistory};
+use super::sample_history::{SAMPLE_USER_PREFIX, SampleClock, SampleHistory};
 use super::wiki::SampleWiki;
-use crate::cli::commands::fleet::Fleet;
-use crate::cli::commands::{Failure, init};
-use crate::host::env::{Env, SystemEntropy};
+use crate::cli::commands::fleet::NodeFleet;
+use crate::cli::commands::{CliError, init};
+use crate::host::env::{NodeEnv, SystemEntropy};
 use crate::keys::keyring::Keyring;
-use passquorum_ad_sync::demo::{self, DemoDirectory, Person, Seed};
+use passquorum_ad_sync::demo::{self, DemoDirectory, DemoSeed, SeedUser};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::config::connected_systems::ConnectedSystem;
-use passquorum_domain::mail::{MailSecurity, MailServer, MailSettings};
+use passquorum_domain::email::{EmailSettings, SmtpSecurity, SmtpServer};
 use passquorum_domain::policy::helpdesk::HelpdeskTask;
-use passquorum_domain::policy::preset::Preset;
-use passquorum_domain::ports::{Clock as _, Directory as _, Listing, fresh_uuid};
+use passquorum_domain::policy::preset::PolicyPreset;
+use passquorum_domain::ports::{Clock as _, Directory as _, UserFilter, fresh_uuid};
 use passquorum_domain::types::language::Language;
 use passquorum_domain::types::time::Timestamp;
 use passquorum_sites::Locales;
@@ -22,19 +22,24 @@ use std::sync::Arc;
 const SAMPLE_USERS: usize = 300;
 const DEPARTMENTS: [&str; 5] = ["Sales", "Finance", "Warehouse", "Engineering", "Support"];
 
-pub(super) async fn create(fleet: &Fleet, port: u16, mail_port: u16, wiki_port: u16) -> Result<(), Failure> {
+pub(super) async fn create(
+    fleet: &NodeFleet,
+    port: u16,
+    mail_port: u16,
+    wiki_port: u16,
+) -> Result<(), CliError> {
     let clock = Arc::new(SampleClock::a_month_ago());
     demo::seed(&fleet.directory, &seed(clock.now()))?;
     let config = config(port, mail_port)?;
     let mut users = Vec::new();
     for connection in &config.connections {
         let mut pages =
-            DemoDirectory::open(&fleet.directory, connection.id).list(&Listing::default()).await?;
+            DemoDirectory::open(&fleet.directory, connection.id).list(&UserFilter::default()).await?;
         while let Some(page) = pages.next().await? {
             users.extend(page);
         }
     }
-    let env = Env { clock: Arc::<SampleClock>::clone(&clock), ..Env::real()? };
+    let env = NodeEnv { clock: Arc::<SampleClock>::clone(&clock), ..NodeEnv::real()? };
     let founded = config.clone();
     let fill = async |cluster: &_, keyring: &Keyring| {
         let history = SampleHistory::new(cluster, keyring, &clock);
@@ -53,12 +58,12 @@ fn with_system(mut config: RealmConfig, system: ConnectedSystem) -> RealmConfig 
     config
 }
 
-fn seed(passwords_set: Timestamp) -> Seed {
-    let mut seed = Seed::demo();
+fn seed(passwords_set: Timestamp) -> DemoSeed {
+    let mut seed = DemoSeed::demo();
     for (number, department) in (1..=SAMPLE_USERS).zip(DEPARTMENTS.iter().cycle()) {
-        let account = format!("{SAMPLE}{number:03}");
+        let account = format!("{SAMPLE_USER_PREFIX}{number:03}");
         let name = format!("Sample User {number:03}");
-        let user = Person::new(&account, &name, &fresh_uuid(&SystemEntropy).to_string(), &["SSPR-Users"]);
+        let user = SeedUser::new(&account, &name, &fresh_uuid(&SystemEntropy).to_string(), &["SSPR-Users"]);
         seed.people.push(user.working_in(department, &format!("+44 20 7946 0{}", 500 + number)));
     }
     for person in &mut seed.people {
@@ -67,10 +72,10 @@ fn seed(passwords_set: Timestamp) -> Seed {
     seed
 }
 
-fn config(port: u16, mail_port: u16) -> Result<RealmConfig, Failure> {
+fn config(port: u16, mail_port: u16) -> Result<RealmConfig, CliError> {
     let (mut config, _) = realm::config()?;
     for policy in &mut config.policies {
-        Preset::Standard.apply(policy, true);
+        PolicyPreset::Standard.apply(policy, true);
         policy.helpdesk.tasks.extend([
             HelpdeskTask::ForceChange,
             HelpdeskTask::EnableAccount,
@@ -78,14 +83,14 @@ fn config(port: u16, mail_port: u16) -> Result<RealmConfig, Failure> {
         ]);
     }
     config.general.factors.sites = vec![format!("https://localhost:{port}").parse()?];
-    let server = |host: &str| MailServer {
+    let server = |host: &str| SmtpServer {
         host: host.to_owned(),
         port: mail_port,
-        security: MailSecurity::None,
+        security: SmtpSecurity::None,
         authorities: String::new(),
         login: None,
     };
-    config.general.mail = Some(Box::new(MailSettings {
+    config.general.mail = Some(Box::new(EmailSettings {
         servers: vec![server("127.0.0.1"), server("localhost")],
         sender: "passwords@demo.example".parse()?,
         sender_name: config.general.organisation.clone(),

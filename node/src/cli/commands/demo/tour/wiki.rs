@@ -1,7 +1,7 @@
 //! The tour's connected system: as much of a SCIM service as a reset needs. It notes who got a new password, and keeps no password.
 
 use super::super::realm::accounts;
-use crate::cli::commands::Failure;
+use crate::cli::commands::CliError;
 use crate::host::env::SystemClock;
 use axum::extract::{Path, Query, State};
 use axum::routing::{get, patch};
@@ -11,7 +11,7 @@ use passquorum_domain::config::connected_systems::{
     ConnectedSystem, IdentifyingAttribute, ScimAttribute, ScimTarget, SystemTarget,
 };
 use passquorum_domain::ports::{Clock as _, Vault};
-use passquorum_domain::types::sealed::{Purpose, Sealed};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
 use passquorum_domain::types::time::Timestamp;
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -19,19 +19,19 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// The excluded group, and its only member.
-const GROUP: &str = "Owners";
-const OWNER: &str = "ada";
+const EXCLUDED_GROUP: &str = "Owners";
+const EXCLUDED_USER: &str = "ada";
 
 /// When each user last got a password. Clones share that.
 #[derive(Clone, Default)]
 pub(super) struct SampleWiki(Arc<Mutex<BTreeMap<String, Timestamp>>>);
 
 #[derive(Deserialize)]
-struct Search {
+struct ScimSearchQuery {
     filter: String,
 }
 
-impl Search {
+impl ScimSearchQuery {
     fn asks_for(&self, attribute: &str, value: &str) -> bool {
         self.filter == format!("{attribute} eq \"{value}\"")
     }
@@ -39,15 +39,15 @@ impl Search {
 
 impl SampleWiki {
     /// The realm's settings for a wiki at this port.
-    pub(super) fn system(port: u16, vault: &dyn Vault) -> Result<ConnectedSystem, Failure> {
+    pub(super) fn system(port: u16, vault: &dyn Vault) -> Result<ConnectedSystem, CliError> {
         let mut target = ScimTarget {
             url: format!("http://127.0.0.1:{port}").parse()?,
             token: Sealed(Vec::new().into()),
             authorities: String::new(),
             attribute: ScimAttribute::UserName,
-            excluded_groups: vec![GROUP.to_owned()],
+            excluded_groups: vec![EXCLUDED_GROUP.to_owned()],
         };
-        target.token = vault.seal(Purpose::ServiceSecret, &target.context(), b"sample")?;
+        target.token = vault.seal(KeyPurpose::ServiceSecret, &target.context(), b"sample")?;
         Ok(ConnectedSystem {
             name: "wiki".parse()?,
             label: "Sample wiki".to_owned(),
@@ -74,14 +74,15 @@ fn list(found: Option<Value>) -> Json<Value> {
     Json(json!({ "totalResults": resources.len(), "Resources": resources }))
 }
 
-async fn users(Query(search): Query<Search>) -> Json<Value> {
+async fn users(Query(search): Query<ScimSearchQuery>) -> Json<Value> {
     let found = accounts().into_iter().find(|account| search.asks_for("userName", &account.user));
     list(found.map(|account| json!({ "id": account.user, "userName": account.user })))
 }
 
-async fn groups(Query(search): Query<Search>) -> Json<Value> {
-    let is_found = search.asks_for("displayName", GROUP) || search.asks_for("members.value", OWNER);
-    list(is_found.then(|| json!({ "id": GROUP })))
+async fn groups(Query(search): Query<ScimSearchQuery>) -> Json<Value> {
+    let is_found =
+        search.asks_for("displayName", EXCLUDED_GROUP) || search.asks_for("members.value", EXCLUDED_USER);
+    list(is_found.then(|| json!({ "id": EXCLUDED_GROUP })))
 }
 
 async fn set_password(State(wiki): State<SampleWiki>, Path(id): Path<String>) -> StatusCode {

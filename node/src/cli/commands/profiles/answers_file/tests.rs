@@ -5,13 +5,13 @@ use super::*;
 const TABLE: &str = "user,question,answer\nbob,First school?,Köln\nbob,First pet?,\"Rex, the dog\"\ncarol,First school?,\"O\"\"Hara\"\n";
 
 fn people_of(saved: &[u8]) -> Vec<Value> {
-    let Answers { batches, faults, left_out, .. } = parse(saved, "f", None).unwrap();
+    let AnswersFile { batches, faults, left_out, .. } = parse(saved, "f", None).unwrap();
     assert!(faults.is_empty() && left_out == 0, "{faults:?}");
     batches.concat()
 }
 
 fn told(text: &str) -> (Vec<String>, Vec<String>, usize) {
-    let Answers { batches, faults, left_out, .. } = parse(text.as_bytes(), "f", None).unwrap();
+    let AnswersFile { batches, faults, left_out, .. } = parse(text.as_bytes(), "f", None).unwrap();
     let users = batches.concat().iter().map(|person| person["user"].as_str().unwrap().to_owned()).collect();
     (users, faults, left_out)
 }
@@ -96,7 +96,8 @@ fn a_line_that_cannot_be_read_is_named_without_its_answer_and_stops_no_other() {
 
 #[test]
 fn a_workbook_is_read_as_it_looks_and_what_looks_otherwise_is_named() {
-    let Answers { batches, faults, left_out, .. } = parse(include_bytes!("answers.xlsx"), "f", None).unwrap();
+    let AnswersFile { batches, faults, left_out, .. } =
+        parse(include_bytes!("answers.xlsx"), "f", None).unwrap();
     let answer = |question: &str, answer: &str| json!({ "question": question, "answer": answer });
     assert_eq!(
         batches,
@@ -178,7 +179,7 @@ fn numbers_are_read_as_they_are_shown_and_what_is_left_out_of_a_workbook_is_name
     }
     sheet.write(1, 9, "a note").unwrap().write(1_048_575, 16_383, " ").unwrap();
     book.add_worksheet().set_name("Sales").unwrap().write(0, 0, "user").unwrap();
-    let Answers { batches, faults, warnings, .. } =
+    let AnswersFile { batches, faults, warnings, .. } =
         parse(&book.save_to_buffer().unwrap(), "f", None).unwrap();
     assert_eq!(
         batches,

@@ -5,7 +5,7 @@ use std::fmt;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Parameter {
+pub enum ProviderParameter {
     /// The telephone number.
     To,
     Message,
@@ -28,12 +28,12 @@ pub enum Parameter {
 
 /// A part of a template.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Piece<'t> {
+pub enum TemplateSegment<'t> {
     Text(&'t str),
-    Parameter(Parameter),
+    Parameter(ProviderParameter),
 }
 
-impl Parameter {
+impl ProviderParameter {
     pub const ALL: [Self; 12] = [
         Self::To,
         Self::Message,
@@ -69,25 +69,25 @@ impl Parameter {
     }
 
     /// Splits a template. Any other percent sign is text, as in `%20`.
-    pub fn pieces(template: &str) -> impl Iterator<Item = Piece<'_>> {
+    pub fn pieces(template: &str) -> impl Iterator<Item = TemplateSegment<'_>> {
         let leading = |text: &str| Self::ALL.into_iter().find(|one| text.starts_with(one.written()));
         let mut rest = template;
         std::iter::from_fn(move || {
             if let Some(parameter) = leading(rest) {
                 rest = rest.strip_prefix(parameter.written())?;
-                return Some(Piece::Parameter(parameter));
+                return Some(TemplateSegment::Parameter(parameter));
             }
             let mut signs = rest.match_indices('%').map(|(at, _)| at);
             let end = signs.find(|at| rest.get(*at..).and_then(leading).is_some()).unwrap_or(rest.len());
             let (text, after) = rest.split_at_checked(end)?;
             rest = after;
-            (!text.is_empty()).then_some(Piece::Text(text))
+            (!text.is_empty()).then_some(TemplateSegment::Text(text))
         })
     }
 
     #[must_use]
     pub fn is_in(self, template: &str) -> bool {
-        Self::pieces(template).any(|piece| piece == Piece::Parameter(self))
+        Self::pieces(template).any(|piece| piece == TemplateSegment::Parameter(self))
     }
 
     /// Whether a template has something that looks like a parameter but is none, such as `%PHONE%` or `%to%`.
@@ -100,14 +100,14 @@ impl Parameter {
                 || Self::ALL.iter().filter(|one| **one != Self::Language).any(is_known)
         };
         Self::pieces(template).any(|piece| {
-            let Piece::Text(text) = piece else { return false };
+            let TemplateSegment::Text(text) = piece else { return false };
             let closed = text.rsplit_once('%').map_or("", |(before, _)| before);
             closed.split('%').skip(1).any(looks_so)
         })
     }
 }
 
-impl fmt::Display for Parameter {
+impl fmt::Display for ProviderParameter {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.written())
     }

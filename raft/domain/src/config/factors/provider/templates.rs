@@ -1,14 +1,17 @@
 //! Ready-made settings for the public forms of well-known services.
 
-use super::{BodyEncoding, Channel, HttpMethod, NumberFormat, Parameter, Provider, ProviderRequest};
+use super::{
+    BodyEncoding, HttpMethod, MessageChannel, MessageProvider, NumberFormat, ProviderParameter,
+    ProviderRequest,
+};
 use crate::policy::workflow::{Identifier, UserAttribute};
 use crate::types::time::Span;
 
-const TWILIO: &str = "https://api.twilio.com/2010-04-01/Accounts/%USER%";
-const TELESIGN: &str = "https://rest-ww.telesign.com/v1";
-const STARLING_TOKENS: &str =
+const TWILIO_URL: &str = "https://api.twilio.com/2010-04-01/Accounts/%USER%";
+const TELESIGN_URL: &str = "https://rest-ww.telesign.com/v1";
+const STARLING_TOKEN_URL: &str =
     "https://sts.cloud.oneidentity.com/auth/realms/StarlingClients/protocol/openid-connect/token";
-const STARLING: &str = "https://2faclient.cloud.oneidentity.com/v1";
+const STARLING_URL: &str = "https://2faclient.cloud.oneidentity.com/v1";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ProviderTemplate {
@@ -66,11 +69,11 @@ impl ProviderTemplate {
 
     /// The settings. They are valid once `user`, `password` and `sender_id` are entered, as far as the requests use them.
     #[must_use]
-    pub fn provider(self, name: Identifier) -> Provider {
-        let usual = Provider {
+    pub fn provider(self, name: Identifier) -> MessageProvider {
+        let usual = MessageProvider {
             name,
             label: "Text message".to_owned(),
-            channel: Channel::Sms,
+            channel: MessageChannel::Sms,
             user: String::new(),
             password: None,
             basic_authentication: true,
@@ -92,12 +95,16 @@ impl ProviderTemplate {
             poll: None,
             check: None,
         };
-        let call = |sms| Provider { label: "Telephone call".to_owned(), channel: Channel::Call, ..sms };
-        let twilio = |usual| Provider { number_format: NumberFormat::Plus, ..usual };
+        let call = |sms| MessageProvider {
+            label: "Telephone call".to_owned(),
+            channel: MessageChannel::Call,
+            ..sms
+        };
+        let twilio = |usual| MessageProvider { number_format: NumberFormat::Plus, ..usual };
         match self {
             Self::TwilioSms => twilio(usual),
             Self::TwilioCall => call(twilio(usual)),
-            Self::InfobipSms => Provider { basic_authentication: false, ..usual },
+            Self::InfobipSms => MessageProvider { basic_authentication: false, ..usual },
             Self::VonageSms | Self::TelesignSms => usual,
             Self::TelesignCall => call(usual),
             Self::StarlingPush => {
@@ -106,7 +113,7 @@ impl ProviderTemplate {
                     refused: r#""status"\s*:\s*"(denied|expired)""#.to_owned(),
                     ..starling_request("ApprovalRequests/%REFERENCE%")
                 };
-                Provider {
+                MessageProvider {
                     poll: Some(poll),
                     life: Span::minutes(2),
                     ..starling(usual, "Starling 2FA notification")
@@ -117,7 +124,7 @@ impl ProviderTemplate {
                     statuses: ["200", "401", "404"].map(str::to_owned).into(),
                     ..starling_request("Users/%ACCOUNT%/verify?tokenResponse=%CODE%")
                 };
-                Provider { check: Some(check), ..starling(usual, "Starling 2FA code") }
+                MessageProvider { check: Some(check), ..starling(usual, "Starling 2FA code") }
             }
         }
     }
@@ -131,12 +138,12 @@ impl ProviderTemplate {
         };
         match self {
             Self::TwilioSms => post(
-                &format!("{TWILIO}/Messages.json"),
+                &format!("{TWILIO_URL}/Messages.json"),
                 "To=%TO%&From=%SENDERID%&Body=%MESSAGE%",
                 r#""status"\s*:\s*"(accepted|queued|sending|sent)""#,
             ),
             Self::TwilioCall => post(
-                &format!("{TWILIO}/Calls.json"),
+                &format!("{TWILIO_URL}/Calls.json"),
                 "To=%TO%&From=%SENDERID%&Twiml=%3CResponse%3E%3CSay+loop%3D%223%22+language%3D%22%LANGUAGE%%22%3E%MESSAGE%%3C%2FSay%3E%3C%2FResponse%3E",
                 r#""status"\s*:\s*"(queued|ringing|in-progress)""#,
             ),
@@ -159,12 +166,12 @@ impl ProviderTemplate {
                 )
             },
             Self::TelesignSms => post(
-                &format!("{TELESIGN}/messaging"),
+                &format!("{TELESIGN_URL}/messaging"),
                 "phone_number=%TO%&message=%MESSAGE%&message_type=OTP",
                 r#""code"\s*:\s*(200|203|290|291|292)\b"#,
             ),
             Self::TelesignCall => post(
-                &format!("{TELESIGN}/verify/call"),
+                &format!("{TELESIGN_URL}/verify/call"),
                 "phone_number=%TO%&ucid=PWRT&verify_code=%CODE%&language=%LANGUAGE%",
                 r#""code"\s*:\s*(100|103)\b"#,
             ),
@@ -181,7 +188,7 @@ impl ProviderTemplate {
     }
 }
 
-impl Provider {
+impl MessageProvider {
     /// Whether its vendor refuses codes of this length.
     #[must_use]
     pub fn has_too_many_digits(&self) -> bool {
@@ -195,9 +202,9 @@ impl Provider {
         let is_call = asks("/Calls.json") || asks("telesign.com/v1/verify/call");
         if self.has_too_many_digits() {
             Some("makes codes of more than 7 digits, which TeleSign refuses for a call")
-        } else if asks(STARLING) && self.token_url.is_none() {
+        } else if asks(STARLING_URL) && self.token_url.is_none() {
             Some("sends a stored token, so right codes count as wrong once it has expired")
-        } else if is_call && !self.uses(Parameter::Language) {
+        } else if is_call && !self.uses(ProviderParameter::Language) {
             Some("names no language, so an English voice reads every text")
         } else if asks("rest.nexmo.com") && self.start.refused.is_empty() {
             Some("takes a message for sent although a part of it has failed")
@@ -210,11 +217,11 @@ impl Provider {
 }
 
 /// Starling knows users by an id of its own, which the directory has to hold.
-fn starling(usual: Provider, label: &str) -> Provider {
-    Provider {
+fn starling(usual: MessageProvider, label: &str) -> MessageProvider {
+    MessageProvider {
         label: label.to_owned(),
-        channel: Channel::Push,
-        token_url: STARLING_TOKENS.parse().ok(),
+        channel: MessageChannel::Push,
+        token_url: STARLING_TOKEN_URL.parse().ok(),
         user_attribute: attribute("extensionAttribute1"),
         phone_attributes: Vec::new(),
         registered_numbers: false,
@@ -225,7 +232,7 @@ fn starling(usual: Provider, label: &str) -> Provider {
 fn starling_request(path: &str) -> ProviderRequest {
     ProviderRequest {
         method: HttpMethod::Get,
-        url: format!("{STARLING}/{path}"),
+        url: format!("{STARLING_URL}/{path}"),
         ..ProviderRequest::default()
     }
 }

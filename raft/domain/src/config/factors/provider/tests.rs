@@ -1,16 +1,19 @@
 //! Tests of the checks of a provider.
 
 use super::*;
-use crate::config::factors::FactorFault;
-use crate::config::{Checker, Fault};
+use crate::config::factors::FactorConfigError;
+use crate::config::{ConfigValidator, ValidationError};
 use proptest::prelude::*;
 
 /// The faults of a template with an account, after a change. No test here seals a password.
-fn faults(template: ProviderTemplate, change: impl FnOnce(&mut Provider)) -> Vec<(String, ProviderFault)> {
+fn faults(
+    template: ProviderTemplate,
+    change: impl FnOnce(&mut MessageProvider),
+) -> Vec<(String, ProviderConfigError)> {
     let blank = template.provider(template.key().parse().unwrap());
-    let mut provider = Provider { user: "account".into(), sender_id: "Example".into(), ..blank };
+    let mut provider = MessageProvider { user: "account".into(), sender_id: "Example".into(), ..blank };
     change(&mut provider);
-    let mut check = Checker {
+    let mut check = ConfigValidator {
         level: FeatureLevel::CURRENT,
         known: [].into(),
         sends_mail: false,
@@ -19,7 +22,7 @@ fn faults(template: ProviderTemplate, change: impl FnOnce(&mut Provider)) -> Vec
     };
     check.provider("", &provider);
     let found = check.problems.into_iter().map(|problem| match problem.fault {
-        Fault::Factor(FactorFault::Provider(fault)) => (problem.field, fault),
+        ValidationError::Factor(FactorConfigError::Provider(fault)) => (problem.field, fault),
         other => panic!("{}: {other}", problem.field),
     });
     let (password, others): (Vec<_>, Vec<_>) = found.partition(|(field, _)| field == ".password");
@@ -40,19 +43,24 @@ fn no_value_can_choose_the_server_and_nothing_leaves_the_host_in_clear() {
     for url in
         ["https://%ACCOUNT%.example.test/", "https://example.test%TO%", "http://example.test/", "%TO%", ""]
     {
-        assert_eq!(with(url), [(".start.url".to_owned(), ProviderFault::Url)], "{url}");
+        assert_eq!(with(url), [(".start.url".to_owned(), ProviderConfigError::Url)], "{url}");
     }
     assert_eq!(with("http://127.0.0.1:8088/%USER%?to=%TO%&mark=%EF%BB%BF"), []);
 }
 
 #[test]
 fn settings_under_which_a_wrong_user_or_no_user_would_pass_are_refused() {
-    use ProviderFault::*;
+    use ProviderConfigError::*;
     use ProviderTemplate::{StarlingCode, StarlingPush, TwilioSms};
-    type Change = fn(&mut Provider);
-    let cases: [(ProviderTemplate, Change, &str, ProviderFault); 13] = [
-        (TwilioSms, |one| one.message = "Hello".into(), ".message", Lacks(Parameter::Code)),
-        (TwilioSms, |one| one.message = "%CODE% %PASS%".into(), ".message", Misplaced(Parameter::Pass)),
+    type Change = fn(&mut MessageProvider);
+    let cases: [(ProviderTemplate, Change, &str, ProviderConfigError); 13] = [
+        (TwilioSms, |one| one.message = "Hello".into(), ".message", Lacks(ProviderParameter::Code)),
+        (
+            TwilioSms,
+            |one| one.message = "%CODE% %PASS%".into(),
+            ".message",
+            Misplaced(ProviderParameter::Pass),
+        ),
         (TwilioSms, |one| one.start.body.push_str("&a=%PHONE%"), ".start.body", UnknownParameter),
         (TwilioSms, |one| one.start.body.push_str("&a=%to%"), ".start.body", UnknownParameter),
         (TwilioSms, |one| one.start.headers.push("Host: other".into()), ".start.headers", Header),
@@ -72,7 +80,12 @@ fn settings_under_which_a_wrong_user_or_no_user_would_pass_are_refused() {
             ".poll.url",
             NoRequest,
         ),
-        (StarlingPush, |one| one.start.reference.clear(), ".poll.url", Misplaced(Parameter::Reference)),
+        (
+            StarlingPush,
+            |one| one.start.reference.clear(),
+            ".poll.url",
+            Misplaced(ProviderParameter::Reference),
+        ),
         (StarlingCode, |one| one.check.as_mut().unwrap().statuses.clear(), ".check.accepted", NoVerdict),
     ];
     for (template, change, field, fault) in cases {
@@ -83,9 +96,9 @@ fn settings_under_which_a_wrong_user_or_no_user_would_pass_are_refused() {
 proptest! {
     #[test]
     fn the_pieces_of_any_template_make_it_up_again(template in "(%|%TO%|%CODE%|TO|%20|\\PC){0,30}") {
-        let written = Parameter::pieces(&template).map(|piece| match piece {
-            Piece::Text(text) => text,
-            Piece::Parameter(parameter) => parameter.written(),
+        let written = ProviderParameter::pieces(&template).map(|piece| match piece {
+            TemplateSegment::Text(text) => text,
+            TemplateSegment::Parameter(parameter) => parameter.written(),
         });
         prop_assert_eq!(written.collect::<String>(), template.as_str());
     }

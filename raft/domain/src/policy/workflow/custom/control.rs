@@ -65,7 +65,7 @@ impl Default for TextBounds {
 
 /// A problem with the values that a field accepts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
-pub enum ControlProblem {
+pub enum ControlConfigError {
     /// The bounds are reversed or out of range.
     #[error("takes 1 to {} characters, and no more at least than at most", TextBounds::MAX_LENGTH)]
     Length,
@@ -76,7 +76,7 @@ pub enum ControlProblem {
 
 /// Why an entered value was not accepted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum EntryProblem {
+pub enum ControlInputError {
     /// A required field is empty.
     Missing,
     /// Too short or too long.
@@ -89,16 +89,16 @@ pub enum EntryProblem {
 
 impl ControlKind {
     /// The value of a ticked checkbox.
-    pub const TICKED: &'static str = "yes";
+    pub const CHECKED_VALUE: &'static str = "yes";
 
-    pub(super) fn problem(&self) -> Option<ControlProblem> {
+    pub(super) fn problem(&self) -> Option<ControlConfigError> {
         match self {
             Self::Text(bounds) | Self::Secret(bounds) => {
                 let fits =
                     1 <= bounds.least && bounds.least <= bounds.most && bounds.most <= TextBounds::MAX_LENGTH;
-                (!fits).then_some(ControlProblem::Length)
+                (!fits).then_some(ControlConfigError::Length)
             }
-            Self::Choice(options) => (!can_be_told_apart(options)).then_some(ControlProblem::Options),
+            Self::Choice(options) => (!can_be_told_apart(options)).then_some(ControlConfigError::Options),
             Self::Label | Self::Checkbox => None,
         }
     }
@@ -123,28 +123,28 @@ impl FormControl {
     }
 
     /// Accepts an entered value, without the space around a text; empty if the field was left out.
-    pub fn take<'t>(&self, entered: &'t str) -> Result<&'t str, EntryProblem> {
+    pub fn take<'t>(&self, entered: &'t str) -> Result<&'t str, ControlInputError> {
         let entered = if self.is_secret() { entered } else { entered.trim() };
         match &self.kind {
             ControlKind::Label => return Ok(""),
             _ if entered.is_empty() => {
-                return if self.required { Err(EntryProblem::Missing) } else { Ok("") };
+                return if self.required { Err(ControlInputError::Missing) } else { Ok("") };
             }
             ControlKind::Text(bounds) | ControlKind::Secret(bounds) => {
                 if entered.chars().any(char::is_control) {
-                    return Err(EntryProblem::ControlCharacter);
+                    return Err(ControlInputError::ControlCharacter);
                 }
                 if !(usize::from(bounds.least)..=usize::from(bounds.most)).contains(&entered.chars().count())
                 {
-                    return Err(EntryProblem::Length(*bounds));
+                    return Err(ControlInputError::Length(*bounds));
                 }
             }
             ControlKind::Choice(options) => {
                 if !options.iter().any(|option| option == entered) {
-                    return Err(EntryProblem::NotOffered);
+                    return Err(ControlInputError::NotOffered);
                 }
             }
-            ControlKind::Checkbox => return Ok(ControlKind::TICKED),
+            ControlKind::Checkbox => return Ok(ControlKind::CHECKED_VALUE),
         }
         Ok(entered)
     }
@@ -167,18 +167,18 @@ mod tests {
         let bounds = TextBounds { least: 2, most: 4 };
         let text = control(true, ControlKind::Text(bounds));
         assert_eq!(text.take(" abc "), Ok("abc"));
-        assert_eq!(text.take("  "), Err(EntryProblem::Missing));
-        assert_eq!(text.take("a"), Err(EntryProblem::Length(bounds)));
-        assert_eq!(text.take("abcde"), Err(EntryProblem::Length(bounds)));
-        assert_eq!(text.take("a\u{7}b"), Err(EntryProblem::ControlCharacter));
+        assert_eq!(text.take("  "), Err(ControlInputError::Missing));
+        assert_eq!(text.take("a"), Err(ControlInputError::Length(bounds)));
+        assert_eq!(text.take("abcde"), Err(ControlInputError::Length(bounds)));
+        assert_eq!(text.take("a\u{7}b"), Err(ControlInputError::ControlCharacter));
         assert_eq!(control(false, ControlKind::Text(bounds)).take(""), Ok(""));
         let secret = control(true, ControlKind::Secret(bounds));
         assert_eq!(secret.take(" ab"), Ok(" ab"), "spaces count");
         let choice = control(true, ControlKind::Choice(vec!["Red".into(), "Blue".into()]));
         assert_eq!(choice.take("Red"), Ok("Red"));
-        assert_eq!(choice.take("Green"), Err(EntryProblem::NotOffered));
+        assert_eq!(choice.take("Green"), Err(ControlInputError::NotOffered));
         let tick = control(true, ControlKind::Checkbox);
-        assert_eq!((tick.take("on"), tick.take("")), (Ok("yes"), Err(EntryProblem::Missing)));
+        assert_eq!((tick.take("on"), tick.take("")), (Ok("yes"), Err(ControlInputError::Missing)));
         assert_eq!(control(true, ControlKind::Label).take("planted"), Ok(""));
     }
 
@@ -189,7 +189,7 @@ mod tests {
         };
         assert_eq!(choice(&["a", "b"]), None);
         for wrong in [&["a"][..], &["a", "a"], &["a", " b"], &["a", ""], &["a", "b\n"]] {
-            assert_eq!(choice(wrong), Some(ControlProblem::Options), "{wrong:?}");
+            assert_eq!(choice(wrong), Some(ControlConfigError::Options), "{wrong:?}");
         }
         for (least, most, fits) in
             [(1, 256, true), (3, 3, true), (0, 9, false), (4, 3, false), (1, 257, false)]

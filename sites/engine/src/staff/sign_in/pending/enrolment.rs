@@ -3,13 +3,13 @@
 //! Invariant: registration follows a first proof, and either an administrator's passcode or the set-up in the same browser. A sign-in
 //! registers one factor.
 
-use super::{FactorOutcome, FactorPage, PendingSignIn, SigningIn, expired};
-use crate::failure::Failure;
+use super::{FactorOutcome, FactorPage, PendingSignIn, SignInContext, expired};
+use crate::error::AppError;
 use crate::methods::guard::ChangePermit;
 use crate::methods::staff_passcode::StaffPasscode;
-use crate::methods::{self, Dialogue, MethodOutcome, credential_of};
+use crate::methods::{self, MethodDialogue, MethodOutcome, credential_of};
 use crate::ports::Ports;
-use crate::visitor::Form;
+use crate::visitor::FormData;
 use crate::visitor::session::{BrowserId, SealedCookie};
 use passquorum_domain::config::RealmConfig;
 use passquorum_domain::policy::workflow::Factor;
@@ -19,8 +19,8 @@ use passquorum_domain::types::time::Span;
 use serde::{Deserialize, Serialize};
 
 /// Long enough to install an app.
-const AFTER_SETUP: Span = Span::hours(1);
-const REGISTRABLE: [Factor; 2] = [Factor::App, Factor::Passkey];
+const SETUP_ENROLMENT_TTL: Span = Span::hours(1);
+const REGISTRABLE_FACTORS: [Factor; 2] = [Factor::App, Factor::Passkey];
 
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum EnrolmentStep {
@@ -34,16 +34,25 @@ struct FirstAdministrator {
 }
 
 /// The value of the set-up's cookie once it has ended. With it this user registers their first factor without a passcode.
-pub fn first_administrator(ports: &Ports, browser: BrowserId, subject: KeyedHash) -> Result<String, Failure> {
-    SealedCookie::Setup.seal(ports, browser, ports.now().plus(AFTER_SETUP), &FirstAdministrator { subject })
+pub fn first_administrator(
+    ports: &Ports,
+    browser: BrowserId,
+    subject: KeyedHash,
+) -> Result<String, AppError> {
+    SealedCookie::Setup.seal(
+        ports,
+        browser,
+        ports.now().plus(SETUP_ENROLMENT_TTL),
+        &FirstAdministrator { subject },
+    )
 }
 
-impl SigningIn<'_> {
+impl SignInContext<'_> {
     /// The accepted factors that the user could register here. An app comes first, since it works at any address of the site.
     pub(super) fn registrable(&self, config: &RealmConfig, pending: &PendingSignIn) -> Vec<Factor> {
         let accepted = pending.accepted(config);
         let may_enrol = pending.first.is_some() && self.app.ports.is_at(FeatureLevel::EIGHTH);
-        REGISTRABLE.into_iter().filter(|factor| may_enrol && accepted.contains(factor)).collect()
+        REGISTRABLE_FACTORS.into_iter().filter(|factor| may_enrol && accepted.contains(factor)).collect()
     }
 
     /// Begins the enrolment, if there is anything to register. `setup` is the browser's cookie of the set-up.
@@ -68,7 +77,7 @@ impl SigningIn<'_> {
         &self,
         config: &'c RealmConfig,
         pending: &PendingSignIn,
-    ) -> Result<Box<dyn Dialogue + 'c>, Failure> {
+    ) -> Result<Box<dyn MethodDialogue + 'c>, AppError> {
         let factor = pending.factor(config)?;
         let settings = &config.general.factors;
         if pending.enrolment != Some(EnrolmentStep::Registration) {
@@ -84,12 +93,12 @@ impl SigningIn<'_> {
         &self,
         config: &RealmConfig,
         pending: &PendingSignIn,
-    ) -> Result<Option<Factor>, Failure> {
+    ) -> Result<Option<Factor>, AppError> {
         let state = self.app.ports.current().await?;
         if state.revocation(pending.subject).ends(pending.revocation, None) {
             return Err(expired());
         }
-        for factor in REGISTRABLE {
+        for factor in REGISTRABLE_FACTORS {
             let id = self.claim(config, pending, &factor)?.new_credential()?;
             if state.credentials(pending.subject).any(|credential| credential.id == id) {
                 return Ok(Some(factor));
@@ -105,7 +114,7 @@ impl SigningIn<'_> {
         &self,
         config: &RealmConfig,
         pending: &PendingSignIn,
-    ) -> Result<FactorPage, Failure> {
+    ) -> Result<FactorPage, AppError> {
         // The page would show the key of the registered app to a copy of the cookie.
         if self.enrolled_factor(config, pending).await?.is_some() {
             return Err(expired());
@@ -134,8 +143,8 @@ impl SigningIn<'_> {
         &self,
         config: &RealmConfig,
         pending: PendingSignIn,
-        form: &Form,
-    ) -> Result<FactorOutcome, Failure> {
+        form: &FormData,
+    ) -> Result<FactorOutcome, AppError> {
         let factor = pending.factor(config)?;
         // The same form may come again if its response was lost. It adds nothing.
         if self.enrolled_factor(config, &pending).await?.is_some_and(|enrolled| enrolled != factor) {
@@ -153,8 +162,8 @@ impl SigningIn<'_> {
                 enrolment: Some(EnrolmentStep::Registration),
                 ..pending
             })),
-            MethodOutcome::Wrong(problems) => {
-                FactorOutcome::Wrong(Box::new(PendingSignIn { position, ..pending }), problems)
+            MethodOutcome::Rejected(problems) => {
+                FactorOutcome::Rejected(Box::new(PendingSignIn { position, ..pending }), problems)
             }
             MethodOutcome::Next(_) => FactorOutcome::Next(Box::new(PendingSignIn { position, ..pending })),
         })

@@ -1,0 +1,53 @@
+//! The DNS resolver's runtime: tokio, with panics of the resolver's background tasks contained. These parse the name
+//! servers' answers.
+
+use hickory_resolver::net::runtime::{RuntimeProvider, Spawn, TokioHandle, TokioRuntimeProvider};
+use passquorum_containment::contained;
+use std::io;
+use std::net::SocketAddr;
+use std::pin::Pin;
+use std::time::Duration;
+
+type IoFuture<T> = Pin<Box<dyn Future<Output = io::Result<T>> + Send>>;
+
+/// As [`TokioRuntimeProvider`], except that it spawns contained tasks.
+#[derive(Clone, Default)]
+pub(super) struct ContainedRuntime(TokioRuntimeProvider);
+
+#[derive(Clone)]
+pub(super) struct ContainedHandle(TokioHandle);
+
+impl Spawn for ContainedHandle {
+    fn spawn_bg(&mut self, task: impl Future<Output = ()> + Send + 'static) {
+        let task = contained(task);
+        self.0.spawn_bg(async move {
+            if let Err(panicked) = task.await {
+                tracing::warn!(%panicked, "the connection to a name server panicked");
+            }
+        });
+    }
+}
+
+impl RuntimeProvider for ContainedRuntime {
+    type Handle = ContainedHandle;
+    type Timer = <TokioRuntimeProvider as RuntimeProvider>::Timer;
+    type Udp = <TokioRuntimeProvider as RuntimeProvider>::Udp;
+    type Tcp = <TokioRuntimeProvider as RuntimeProvider>::Tcp;
+
+    fn create_handle(&self) -> Self::Handle {
+        ContainedHandle(self.0.create_handle())
+    }
+
+    fn connect_tcp(
+        &self,
+        server: SocketAddr,
+        from: Option<SocketAddr>,
+        patience: Option<Duration>,
+    ) -> IoFuture<Self::Tcp> {
+        self.0.connect_tcp(server, from, patience)
+    }
+
+    fn bind_udp(&self, from: SocketAddr, server: SocketAddr) -> IoFuture<Self::Udp> {
+        self.0.bind_udp(from, server)
+    }
+}

@@ -1,0 +1,70 @@
+//! What a server says about itself in its root entry (root DSE).
+
+use super::{LdapEntry, PASSWORD_POLICY_OID, POLICY_HINTS_OID};
+use passquorum_domain::directory::{DirectoryKind, DistinguishedName};
+
+/// The capabilities of MS-ADTS 3.1.1.3.4.3: a domain controller, AD LDS, and a read-only controller.
+const CAP_ACTIVE_DIRECTORY: &str = "1.2.840.113556.1.4.800";
+const CAP_AD_LDS: &str = "1.2.840.113556.1.4.1851";
+const CAP_PARTIAL_SECRETS: &str = "1.2.840.113556.1.4.1920";
+
+#[derive(Debug, Clone, Default)]
+pub(super) struct RootDseInfo {
+    /// `None` if the server does not say.
+    pub(super) kind: Option<DirectoryKind>,
+    pub(super) domain: String,
+    pub(super) contexts: Vec<String>,
+    pub(super) policy_hints: bool,
+    pub(super) password_policy: bool,
+    pub(super) read_only: bool,
+}
+
+impl RootDseInfo {
+    pub(super) const ATTRIBUTES: &[&str] = &[
+        "defaultNamingContext",
+        "namingContexts",
+        "configurationNamingContext",
+        "supportedControl",
+        "supportedCapabilities",
+        "objectClass",
+        "vendorName",
+    ];
+
+    pub(super) fn of(root: &LdapEntry) -> Self {
+        let has =
+            |attribute, value: &str| root.texts(attribute).iter().any(|one| one.eq_ignore_ascii_case(value));
+        let signs = [
+            (DirectoryKind::AdLds, has("supportedCapabilities", CAP_AD_LDS)),
+            (DirectoryKind::ActiveDirectory, has("supportedCapabilities", CAP_ACTIVE_DIRECTORY)),
+            (DirectoryKind::Openldap, has("objectClass", "OpenLDAProotDSE")),
+            (DirectoryKind::Ds389, has("vendorName", "389 Project")),
+        ];
+        // AD LDS lists its configuration and its schema too.
+        let is_own = |context: &&String| {
+            root.text("configurationNamingContext").is_some_and(|own| context.ends_with(own))
+        };
+        let contexts: Vec<_> =
+            root.texts("namingContexts").iter().filter(|context| !is_own(context)).cloned().collect();
+        Self {
+            kind: signs.into_iter().find_map(|(kind, is_it)| is_it.then_some(kind)),
+            domain: root
+                .text("defaultNamingContext")
+                .or(contexts.first().map(String::as_str))
+                .unwrap_or_default()
+                .to_owned(),
+            contexts,
+            policy_hints: has("supportedControl", POLICY_HINTS_OID),
+            password_policy: has("supportedControl", PASSWORD_POLICY_OID),
+            read_only: has("supportedCapabilities", CAP_PARTIAL_SECRETS),
+        }
+    }
+
+    /// With the nearest suffix above `base` as its domain.
+    pub(super) fn around(&self, base: &DistinguishedName) -> Self {
+        let holds = |context: &&String| {
+            DistinguishedName::parse(context).is_ok_and(|context| base.is_within(&context))
+        };
+        let nearest = self.contexts.iter().filter(holds).max_by_key(|context| context.len());
+        Self { domain: nearest.map_or(base.as_str(), String::as_str).to_owned(), ..self.clone() }
+    }
+}

@@ -1,0 +1,204 @@
+//! The service connection points of a domain over LDAPS, on the same domain controller as the container.
+//!
+//! Each point has its fence in `adminDescription`, as the container does. One modification replaces a point: it deletes
+//! the fence that the writer has read and adds the new one. A new point is created with all attributes.
+//! `passquorum_domain::projections::points` decides the content of each node's point.
+//!
+//! Rights of the access account: create and delete `serviceConnectionPoint` objects in `CN=One Identity,CN=System`, and
+//! create that container if it is missing. The account that creates an object owns it.
+
+use crate::connection::dns::DnsResolver;
+use crate::connection::{AttributeChange, LdapConnection, LdapEntry};
+use crate::container::{
+    ENTRY_ALREADY_EXISTS, FENCE_ATTR, NO_SUCH_OBJECT, OBJECT_CLASS, USN_CHANGED_ATTR, decode, encode, gone,
+    pinned,
+};
+use crate::error::LdapRequestError;
+use crate::pool::{ControllerPreference, LdapPool};
+use async_trait::async_trait;
+use passquorum_domain::config::LdapsSettings;
+use passquorum_domain::directory::DistinguishedName;
+use passquorum_domain::ports::connection_point::{CONTAINER_RDN, ConnectionPoint, ExistingPoint};
+use passquorum_domain::ports::{
+    ChangeMarker, ConnectionPoints, DirectoryError, DirectoryErrorKind, Fence, PointsError,
+};
+use passquorum_domain::types::blob::Blob;
+use passquorum_domain::types::ids::{ConnectionId, RealmId};
+use passquorum_domain::types::time::Timestamp;
+use secrecy::SecretString;
+use std::sync::Arc;
+
+pub(crate) const SCP_FILTER: &str = "(objectClass=serviceConnectionPoint)";
+pub(crate) const KEYWORDS_ATTR: &str = "keywords";
+pub(crate) const BINDING_ATTR: &str = "serviceBindingInformation";
+const SERVICE_CLASS_ATTR: &str = "serviceClassName";
+/// The kind of service. The name that the replaced product uses is not known.
+const SERVICE_CLASS_NAME: &str = "passquorum Self-Service";
+
+struct LdapsConnectionPoints {
+    realm: RealmId,
+    pool: Arc<LdapPool>,
+}
+
+/// Opens the points of one domain connection. Sends nothing yet.
+///
+/// # Errors
+/// As [`crate::ldaps::open`].
+pub fn open(
+    realm: RealmId,
+    connection: ConnectionId,
+    settings: &LdapsSettings,
+    names: Arc<DnsResolver>,
+    bind_password: SecretString,
+) -> Result<Arc<dyn ConnectionPoints>, DirectoryError> {
+    let pool = pinned(connection, settings, names, bind_password)?;
+    Ok(Arc::new(LdapsConnectionPoints { realm, pool }))
+}
+
+fn folder(connection: &LdapConnection) -> String {
+    format!("{CONTAINER_RDN},{}", connection.domain())
+}
+
+#[async_trait]
+impl ConnectionPoints for LdapsConnectionPoints {
+    async fn mark(&self) -> Result<ChangeMarker, PointsError> {
+        let look = self.pool.run(
+            "look at service connection points",
+            ControllerPreference::First,
+            |lease| async move {
+                let entries = lease
+                    .connection
+                    .search_all(&folder(&lease.connection), SCP_FILTER, &[USN_CHANGED_ATTR])
+                    .await?;
+                let mut seen: Vec<_> = entries
+                    .iter()
+                    .map(|entry| (entry.dn().to_owned(), entry.number(USN_CHANGED_ATTR)))
+                    .collect();
+                seen.sort();
+                Ok(ChangeMarker::of(&(lease.dc().to_owned(), seen)))
+            },
+        );
+        Ok(look.await?)
+    }
+
+    async fn list(&self) -> Result<Vec<ExistingPoint>, PointsError> {
+        let list = self.pool.run(
+            "list service connection points",
+            ControllerPreference::First,
+            |lease| async move {
+                let attributes = ["cn", KEYWORDS_ATTR, BINDING_ATTR, FENCE_ATTR];
+                let entries =
+                    lease.connection.search_all(&folder(&lease.connection), SCP_FILTER, &attributes).await?;
+                Ok(entries.iter().filter_map(|entry| self.found(entry)).collect())
+            },
+        );
+        Ok(list.await?)
+    }
+
+    async fn publish(
+        &self,
+        seen: Option<&ExistingPoint>,
+        point: &ConnectionPoint,
+        stamp: Timestamp,
+        fence: Fence,
+    ) -> Result<(), PointsError> {
+        let publish = self.pool.run(
+            "write service connection point",
+            ControllerPreference::First,
+            |lease| async move {
+                let connection = &lease.connection;
+                match seen {
+                    Some(seen) => self.replace_on(connection, seen, point, stamp, fence).await,
+                    None => self.create_on(connection, point, stamp, fence).await,
+                }
+            },
+        );
+        Ok(publish.await?)
+    }
+
+    async fn remove(&self, point: &ExistingPoint) -> Result<(), PointsError> {
+        let remove = self.pool.run(
+            "remove service connection point",
+            ControllerPreference::First,
+            |lease| async move { gone(lease.connection.delete(point.dn.as_str()).await) },
+        );
+        Ok(remove.await?)
+    }
+}
+
+impl LdapsConnectionPoints {
+    fn found(&self, entry: &LdapEntry) -> Option<ExistingPoint> {
+        let token = entry.values(FENCE_ATTR).first().copied();
+        Some(ExistingPoint {
+            dn: DistinguishedName::parse(entry.dn()).ok()?,
+            name: entry.text("cn")?.to_owned(),
+            keywords: entry.texts(KEYWORDS_ATTR).to_vec(),
+            bindings: entry.texts(BINDING_ATTR).to_vec(),
+            token: token.map(Blob::from),
+            fence: token.and_then(|token| decode(self.realm, token).ok()),
+        })
+    }
+
+    async fn create_on(
+        &self,
+        connection: &LdapConnection,
+        point: &ConnectionPoint,
+        stamp: Timestamp,
+        fence: Fence,
+    ) -> Result<(), LdapRequestError> {
+        let folder = folder(connection);
+        let dn = format!("CN={},{folder}", point.name());
+        let attributes = || {
+            vec![
+                ("objectClass", vec![OBJECT_CLASS.as_bytes().to_vec()]),
+                (FENCE_ATTR, vec![encode(self.realm, fence).into_bytes()]),
+                (KEYWORDS_ATTR, keywords(point, stamp)),
+                (BINDING_ATTR, vec![point.url.clone().into_bytes()]),
+                (SERVICE_CLASS_ATTR, vec![SERVICE_CLASS_NAME.as_bytes().to_vec()]),
+            ]
+        };
+        let made = match connection.add(&dn, attributes()).await {
+            Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => {
+                match connection.add(&folder, vec![("objectClass", vec![b"container".to_vec()])]).await {
+                    Err(LdapRequestError::Refused(result)) if result.rc == ENTRY_ALREADY_EXISTS => {}
+                    outcome => outcome?,
+                }
+                connection.add(&dn, attributes()).await
+            }
+            outcome => outcome,
+        };
+        match made {
+            // Another node has created it first.
+            Err(LdapRequestError::Refused(result)) if result.rc == ENTRY_ALREADY_EXISTS => {
+                Err(LdapRequestError::Reason(DirectoryErrorKind::Changed))
+            }
+            outcome => outcome,
+        }
+    }
+
+    async fn replace_on(
+        &self,
+        connection: &LdapConnection,
+        seen: &ExistingPoint,
+        point: &ConnectionPoint,
+        stamp: Timestamp,
+        fence: Fence,
+    ) -> Result<(), LdapRequestError> {
+        let seen_token =
+            seen.token.as_ref().map(|token| AttributeChange::Delete(FENCE_ATTR, token.as_bytes().to_vec()));
+        let mut changes: Vec<_> = seen_token.into_iter().collect();
+        changes.push(AttributeChange::Add(FENCE_ATTR, encode(self.realm, fence).into_bytes()));
+        changes.push(AttributeChange::SetAll(KEYWORDS_ATTR, keywords(point, stamp)));
+        changes.push(AttributeChange::Set(BINDING_ATTR, point.url.clone().into_bytes()));
+        match connection.modify(seen.dn.as_str(), changes, Vec::new()).await {
+            Err(LdapRequestError::Refused(result)) if result.rc == NO_SUCH_OBJECT => {
+                Err(LdapRequestError::Reason(DirectoryErrorKind::Changed))
+            }
+            outcome => outcome,
+        }
+    }
+}
+
+fn keywords(point: &ConnectionPoint, stamp: Timestamp) -> Vec<Vec<u8>> {
+    point.keywords(stamp).into_iter().map(String::into_bytes).collect()
+}

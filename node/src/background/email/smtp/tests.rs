@@ -1,0 +1,201 @@
+//! Tests of the dialogue with a mail server.
+
+use super::*;
+use crate::http::client::tests::server_of;
+use passquorum_domain::email::EmailMessage;
+use passquorum_domain::types::language::Language;
+use passquorum_domain::types::time::Timestamp;
+use proptest::prelude::*;
+use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
+use tokio::net::{TcpListener, TcpStream};
+use tokio::task::JoinHandle;
+
+fn smtp() -> SmtpTransport {
+    SmtpTransport::new("node".to_owned(), NetworkServices::default())
+}
+
+fn settings(sender_name: &str) -> EmailSettings {
+    EmailSettings {
+        servers: Vec::new(),
+        sender: "realm@corp.example".parse().unwrap(),
+        sender_name: sender_name.to_owned(),
+        administrators: Vec::new(),
+        language: Language::english(),
+        texts: Vec::new(),
+    }
+}
+
+fn mail(subject: &str) -> EmailMessage {
+    EmailMessage {
+        to: "alice@corp.example".parse().unwrap(),
+        message_id: "1@corp.example".to_owned(),
+        written_at: Timestamp(1_800_000_000_000),
+        language: Language::english(),
+        subject: subject.to_owned(),
+        text: "text".to_owned(),
+        html: "<p>text</p>".to_owned(),
+    }
+}
+
+fn head(subject: &str, sender_name: &str) -> Vec<String> {
+    let message = message(&settings(sender_name), &Branding::default(), &mail(subject)).unwrap();
+    let whole = String::from_utf8(message.content).unwrap();
+    let (head, _) = whole.split_once("\r\n\r\n").unwrap();
+    let is_name = |line: &&str| !line.starts_with([' ', '\t']);
+    head.split("\r\n").filter(is_name).map(|line| line.split(':').next().unwrap().to_owned()).collect()
+}
+
+#[test]
+fn the_head_says_who_what_and_that_no_person_wrote_it() {
+    let expected = [
+        "Message-ID",
+        "Date",
+        "From",
+        "To",
+        "Subject",
+        "Auto-Submitted",
+        "Content-Language",
+        "MIME-Version",
+        "Content-Type",
+    ];
+    assert_eq!(head("Ihr Kennwort wurde zurückgesetzt", "Realm"), expected);
+}
+
+/// A server on this host that serves its one connection in this way.
+async fn serving<F: Future<Output = ()> + Send + 'static>(
+    security: SmtpSecurity,
+    authorities: String,
+    serve: impl FnOnce(TcpStream) -> F + Send + 'static,
+) -> (SmtpServer, JoinHandle<()>) {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let port = listener.local_addr().unwrap().port();
+    let served = tokio::spawn(async move { serve(listener.accept().await.unwrap().0).await });
+    (SmtpServer { host: "127.0.0.1".to_owned(), port, security, authorities, login: None }, served)
+}
+
+#[tokio::test]
+async fn a_server_that_never_ends_a_line_is_left_after_a_while() {
+    let endless =
+        |mut stream: TcpStream| async move { while stream.write_all(&[b'2'; 4096]).await.is_ok() {} };
+    let (server, served) = serving(SmtpSecurity::None, String::new(), endless).await;
+    let refused = smtp().connect(&server, None).await;
+    assert!(refused.is_err_and(|setback| setback.why.contains("more than a mail session needs")));
+    served.await.unwrap();
+}
+
+#[tokio::test]
+async fn a_server_with_tls_from_the_first_byte_is_spoken_to_if_its_certificate_is_right() {
+    for (name, is_right) in [("127.0.0.1", true), ("mail.example", false)] {
+        let (tls, certificate) = server_of(name);
+        let greet = move |stream: TcpStream| async move {
+            let Ok(stream) = tls.accept(stream).await else { return };
+            let mut stream = BufReader::new(stream);
+            stream.write_all(b"220 mail.example\r\n").await.unwrap();
+            let mut line = String::new();
+            stream.read_line(&mut line).await.unwrap();
+            assert_eq!(line, "EHLO node\r\n");
+            stream.write_all(b"250 mail.example\r\n").await.unwrap();
+        };
+        let (server, served) = serving(SmtpSecurity::Tls, certificate, greet).await;
+        let connected = smtp().connect(&server, None).await;
+        assert_eq!(connected.is_ok(), is_right, "{name}");
+        served.await.unwrap();
+    }
+}
+
+/// The mail library once crashed the node at the second of these answers, and the next leader sent the same mail
+/// again.
+#[tokio::test]
+async fn no_answer_of_a_server_ends_the_node() {
+    let odd: [&[u8]; 5] = [
+        b"250-mock\r\n250-  \r\n250 8BITMIME\r\n",
+        b"250-\r\n250 \r\n",
+        b"250-mock\r\n250-\xff\xfe\r\n250 SIZE\r\n",
+        b"250 mock\r\n250 AUTH\r\n999 \r\n",
+        b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n",
+    ];
+    for answer in odd {
+        let greet = move |stream: TcpStream| async move {
+            let mut stream = BufReader::new(stream);
+            stream.write_all(b"220 mail.example\r\n").await.unwrap();
+            stream.read_line(&mut String::new()).await.unwrap();
+            stream.write_all(answer).await.unwrap();
+        };
+        let (server, served) = serving(SmtpSecurity::None, String::new(), greet).await;
+        let smtp = smtp();
+        let handed = smtp
+            .send(
+                &server,
+                None,
+                &settings("Realm"),
+                &Branding::default(),
+                &mail("x"),
+                &DataSentFlag::default(),
+            )
+            .await;
+        assert!(matches!(handed, SendOutcome::Deferred(_)), "{handed:?} to {}", answer.escape_ascii());
+        served.await.unwrap();
+    }
+}
+
+/// A relay on this host that accepts a mail, except that it gives this answer to one command.
+async fn refusing(command: &'static str, answer: &'static str) -> SendOutcome {
+    let serve = move |stream: TcpStream| async move {
+        let mut stream = BufReader::new(stream);
+        stream.write_all(b"220 relay\r\n").await.unwrap();
+        let mut line = String::new();
+        let mut is_mail = false;
+        while stream.read_line(&mut line).await.is_ok_and(|read| read > 0) {
+            let said = match line.trim_end() {
+                "." if is_mail => "250 taken",
+                _ if is_mail => "",
+                said if said.starts_with(command) => answer,
+                "DATA" => "354 go on",
+                _ => "250 relay",
+            };
+            is_mail = if is_mail { said.is_empty() } else { said == "354 go on" };
+            if !said.is_empty() {
+                stream.write_all(format!("{said}\r\n").as_bytes()).await.unwrap();
+            }
+            line.clear();
+        }
+    };
+    let (server, served) = serving(SmtpSecurity::None, String::new(), serve).await;
+    let smtp = smtp();
+    let delivery = DataSentFlag::default();
+    let handed =
+        smtp.send(&server, None, &settings("Realm"), &Branding::default(), &mail("x"), &delivery).await;
+    served.abort();
+    handed
+}
+
+#[tokio::test]
+async fn a_relay_that_refuses_this_node_does_not_decide_about_the_mail() {
+    for answer in [
+        "550 5.7.1 Unable to relay",
+        "554 5.7.1 <alice@corp.example>: Relay access denied",
+        "550 5.4.1 Recipient address rejected: Access denied",
+    ] {
+        let handed = refusing("RCPT", answer).await;
+        assert!(
+            matches!(
+                &handed,
+                SendOutcome::Deferred(TransientError { trouble: EmailDeliveryError::Relay(_), .. })
+            ),
+            "{handed:?}"
+        );
+    }
+    assert_eq!(refusing("RCPT", "550 5.1.1 No such user").await, SendOutcome::Refused(550));
+    assert_eq!(refusing("RCPT", "550 No such user").await, SendOutcome::Refused(550));
+    assert_eq!(refusing("nothing", "").await, SendOutcome::Accepted);
+}
+
+proptest! {
+    #[test]
+    fn nothing_in_a_name_or_a_subject_adds_to_the_head(text in any::<String>()) {
+        let planted = format!("{text}\r\nBcc: x@y.z\r\n\r\nbody");
+        let plain = head("Subject", "Name");
+        prop_assert_eq!(&head(&planted, "Name"), &plain);
+        prop_assert_eq!(&head("Subject", &planted), &plain);
+    }
+}

@@ -1,0 +1,59 @@
+//! The time limit of a check, and the result of one that the node did not answer.
+
+use super::report::{CheckCategory, CheckVerdict, DoctorCheck};
+use crate::cli::client::ClientError;
+use std::time::Duration;
+
+/// The limit of one question to the node. It may itself need 24 s to give up on a connection's controllers.
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
+
+pub(super) async fn timely<T>(
+    asked: impl Future<Output = Result<T, ClientError>>,
+) -> Result<T, CheckRequestError> {
+    tokio::time::timeout(REQUEST_TIMEOUT, asked)
+        .await
+        .map_err(|_| CheckRequestError::Timeout)?
+        .map_err(CheckRequestError::Failed)
+}
+
+/// Why a check got no answer from the node.
+pub(super) enum CheckRequestError {
+    Timeout,
+    Failed(ClientError),
+}
+
+impl CheckRequestError {
+    pub(super) fn is_outage(&self) -> bool {
+        match self {
+            Self::Timeout => true,
+            Self::Failed(error) => error.is_outage(),
+        }
+    }
+}
+
+pub(super) fn unanswered(area: CheckCategory, verdict: CheckVerdict, why: &CheckRequestError) -> DoctorCheck {
+    const READ_LOG_REMEDY: &str =
+        "Read the node's log (journalctl -u passquorum), and run: passquorum status";
+    let (what, remedy) = match why {
+        CheckRequestError::Timeout => (
+            format!("The node did not answer within {} s.", REQUEST_TIMEOUT.as_secs()),
+            READ_LOG_REMEDY.to_owned(),
+        ),
+        CheckRequestError::Failed(ClientError::NotRunning { start, .. }) => {
+            ("The node is not running.".to_owned(), format!("Start it with: {start}"))
+        }
+        CheckRequestError::Failed(ClientError::Refused(problem)) if problem.status == 404 => (
+            "The running node does not have this check.".to_owned(),
+            "Restart it with this release: systemctl restart passquorum".to_owned(),
+        ),
+        CheckRequestError::Failed(ClientError::Refused(problem)) => (
+            format!("The node cannot check this now: {} {}", problem.code, problem.detail),
+            READ_LOG_REMEDY.to_owned(),
+        ),
+        CheckRequestError::Failed(error @ (ClientError::Http(_) | ClientError::Timeout)) => {
+            (format!("The node did not answer: {error}."), READ_LOG_REMEDY.to_owned())
+        }
+        CheckRequestError::Failed(error) => ("The node cannot be queried.".to_owned(), error.to_string()),
+    };
+    area.found(verdict, what, remedy)
+}

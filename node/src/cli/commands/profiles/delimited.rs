@@ -1,0 +1,120 @@
+//! Rows of a text with separators between the cells (RFC 4180). A missing closing quotation mark affects only its own
+//! line: the next line is read as a new row.
+
+pub(super) const UNCLOSED_QUOTE_ERROR: &str = "a closing quotation mark is missing";
+
+/// The separators that spreadsheets use, depending on the country.
+const SEPARATORS: [char; 4] = [',', ';', '\t', '|'];
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct InputRow {
+    /// The line on which the row begins, counted from 1.
+    pub(super) line: usize,
+    /// The trimmed texts of the cells, or why a cell cannot be read.
+    pub(super) cells: Vec<Result<String, &'static str>>,
+}
+
+impl InputRow {
+    pub(super) fn is_empty(&self) -> bool {
+        self.cells.iter().all(|cell| cell.as_ref().is_ok_and(String::is_empty))
+    }
+}
+
+/// The separators to try: the one that the text names, as Excel does, or all of them.
+pub(super) fn separators(text: &str) -> Vec<char> {
+    match named_separator(text) {
+        Some(named) => vec![named],
+        None => SEPARATORS.to_vec(),
+    }
+}
+
+fn named_separator(text: &str) -> Option<char> {
+    let line = text.lines().next()?.trim_matches('"');
+    let (name, separator) = line.split_at_checked(4)?;
+    separator.chars().next().filter(|_| name.eq_ignore_ascii_case("sep="))
+}
+
+/// The rows of a text whose lines end with `
+/// `. `width` is the usual number of cells.
+pub(super) fn rows(text: &str, separator: char, width: usize) -> CsvRows<'_> {
+    let mut rows = CsvRows { left: text, line: 1, separator, width };
+    if named_separator(text).is_some() {
+        rows.go_to_next_line();
+    }
+    rows
+}
+
+pub(super) struct CsvRows<'a> {
+    left: &'a str,
+    line: usize,
+    separator: char,
+    width: usize,
+}
+
+impl Iterator for CsvRows<'_> {
+    type Item = InputRow;
+
+    fn next(&mut self) -> Option<InputRow> {
+        if self.left.is_empty() {
+            return None;
+        }
+        let line = self.line;
+        let mut cells = Vec::new();
+        loop {
+            let is_blank = |character: char| character == ' ' && self.separator != ' ';
+            let cell = match self.left.trim_start_matches(is_blank).strip_prefix('"') {
+                Some(quoted) => self.quoted(quoted),
+                None => {
+                    let end = self.left.find([self.separator, '\n']).unwrap_or(self.left.len());
+                    Some(self.left.split_at(end)).map(|(cell, after)| (cell.to_owned(), after))
+                }
+            };
+            let Some((cell, after)) = cell else {
+                cells.push(Err(UNCLOSED_QUOTE_ERROR));
+                self.go_to_next_line();
+                break;
+            };
+            let taken = self.left.get(..self.left.len().saturating_sub(after.len())).unwrap_or_default();
+            self.line = self.line.saturating_add(taken.matches('\n').count());
+            cells.push(Ok(cell.replace('\n', " ").trim().to_owned()));
+            self.left = after;
+            match after.strip_prefix(self.separator) {
+                Some(next) => self.left = next,
+                None => {
+                    self.go_to_next_line();
+                    break;
+                }
+            }
+        }
+        Some(InputRow { line, cells })
+    }
+}
+
+impl<'a> CsvRows<'a> {
+    /// The text before the closing quotation mark, and the text after it.
+    fn quoted(&self, text: &'a str) -> Option<(String, &'a str)> {
+        let mut cell = String::new();
+        let mut left = text;
+        let after = loop {
+            let (part, after) = left.split_once('"')?;
+            cell.push_str(part);
+            match after.strip_prefix('"') {
+                Some(more) => {
+                    cell.push('"');
+                    left = more;
+                }
+                None => break after.trim_start_matches(' '),
+            }
+        };
+        let is_closed = after.is_empty() || after.starts_with([self.separator, '\n']);
+        // A line within the cell that looks like a full row is one: it belongs to another user.
+        let is_row = |line: &str| line.matches(self.separator).count().saturating_add(1) >= self.width;
+        let is_one_cell = self.width < 2 || !cell.split('\n').skip(1).any(is_row);
+        (is_closed && is_one_cell).then_some((cell, after))
+    }
+
+    fn go_to_next_line(&mut self) {
+        self.left = self.left.split_once('\n').map_or("", |(_, next)| next);
+        self.line = self.line.saturating_add(1);
+    }
+}

@@ -1,0 +1,486 @@
+//! The realm's certificate authority. `init` creates it, and the replicated state stores it with its private key
+//! encrypted.
+//!
+//! The authority signs only keys whose owner proves possession (PKCS#10). It takes nothing but the public key from a
+//! request, and decides about everything else in the certificate. A node uses one certificate for both ends of peer
+//! connections and for its sites.
+
+mod chain;
+mod text;
+
+pub use chain::verify;
+pub use text::{has_signed, public_key_of_pem, signer_of, signer_of_pem};
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use passquorum_domain::types::ids::RealmId;
+use passquorum_domain::types::time::{Span, Timestamp};
+use passquorum_raft::PeerIdentity;
+use passquorum_text::CertificateFile;
+use rcgen::{
+    BasicConstraints, CertificateParams, CertificateSigningRequestParams, DistinguishedName, DnType,
+    ExtendedKeyUsagePurpose, IsCa, Issuer, KeyIdMethod, KeyPair, KeyUsagePurpose, PKCS_ECDSA_P256_SHA256,
+    PublicKeyData as _, SanType, SerialNumber,
+};
+use rustls_pki_types::pem::PemObject as _;
+use rustls_pki_types::{CertificateDer, PrivatePkcs8KeyDer};
+use sha2::{Digest, Sha256};
+use std::net::IpAddr;
+use time::OffsetDateTime;
+use x509_parser::prelude::{FromDer, X509Certificate};
+use zeroize::Zeroizing;
+
+const CA_LIFETIME: Span = Span::hours(24 * 365 * 20);
+/// The certificate is valid from this long before its creation. If the clock was ahead at that time, nothing could
+/// replace the certificate.
+const CA_BACKDATE: Span = Span::hours(24 * 365 * 10);
+/// An operator's own authority must stay valid for at least this long.
+const MIN_REMAINING_VALIDITY: Span = Span::hours(24 * 30);
+/// Certificates are valid from a tenth of their life before their creation, and from at least this long before. This
+/// helps hosts whose clocks are behind, and the time after a clock that was ahead is corrected.
+const CLOCK_SKEW: Span = Span::hours(1);
+/// The longest life of a certificate that browsers accept.
+const MAX_CERTIFICATE_LIFETIME: Span = Span::hours(24 * 398);
+
+impl ValidityPeriod {
+    #[must_use]
+    pub fn lasting(from: Timestamp, life: Span) -> Self {
+        Self { from, until: from.plus(life) }
+    }
+}
+
+/// Why a certificate could not be created.
+#[derive(Debug, thiserror::Error)]
+pub enum CaError {
+    /// The signing request does not parse, or its signature is wrong.
+    #[error(
+        "the certificate signing request is not valid PKCS#10 in PEM, or is not signed by its own key: {0}"
+    )]
+    BadRequest(rcgen::Error),
+    /// A host name cannot be written into a certificate.
+    #[error(
+        "{0} cannot be written into a certificate; use host:port with an ASCII host name or an IP address"
+    )]
+    BadName(String),
+    #[error("the realm authority cannot sign: {0}")]
+    Signing(#[from] rcgen::Error),
+    #[error("the certificate of the realm's authority cannot be read")]
+    Damaged,
+    /// The operator's certificate or key is not suitable for a realm's authority.
+    #[error("this cannot be the realm's authority: {0}")]
+    Unsuitable(String),
+    /// A node in the perimeter has a host name that is reserved for internal nodes.
+    #[error(
+        "{0} is reserved for nodes in the internal network, and this node is in the perimeter; give its host another name"
+    )]
+    ReservedName(String),
+    /// Clients that trust the authority refuse the certificates that it signs.
+    #[error(
+        "clients that trust this authority would refuse the certificate that it signed for this node ({0}); use \
+         another authority"
+    )]
+    Refused(String),
+}
+
+/// A new authority, as `init` creates it.
+pub struct NewCa {
+    pub certificate: String,
+    /// The private key (PKCS#8 DER), which the caller must encrypt at once.
+    pub key: Zeroizing<Vec<u8>>,
+}
+
+impl NewCa {
+    pub fn create(realm: RealmId, now: Timestamp) -> Result<Self, CaError> {
+        let key = KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256)?;
+        let certificate = own_authority(realm, now).self_signed(&key)?.pem();
+        Ok(Self { certificate, key: Zeroizing::new(key.serialize_der()) })
+    }
+
+    /// Uses the operator's own authority, such as an intermediate one of a company. It takes the certificate and the
+    /// private key (PKCS#8), both PEM. Clients that trust the company's root then also trust the sites of the realm.
+    pub fn bring(certificate: &str, key: &str, now: Timestamp) -> Result<Self, CaError> {
+        let unfit = |why: &str| CaError::Unsuitable(why.to_owned());
+        let pair = KeyPair::from_pem_and_sign_algo(key, &PKCS_ECDSA_P256_SHA256);
+        let own = pair.as_ref().map(|pair| pair.subject_public_key_info()).unwrap_or_default();
+        let read = CertificateFile::read(certificate.as_bytes());
+        let read = read.map_err(|why| CaError::Unsuitable(format!("the certificate: {why}")))?;
+        let der = read.chain_of(&own).into_iter().next().map(CertificateDer::from);
+        let der = der.ok_or_else(|| unfit("there is no certificate"))?;
+        let (_, parsed) =
+            X509Certificate::from_der(&der).map_err(|_| unfit("the certificate cannot be read"))?;
+        let signs =
+            parsed.key_usage().is_ok_and(|usage| usage.is_some_and(|usage| usage.value.key_cert_sign()));
+        if !parsed.is_ca() || !signs {
+            return Err(unfit("the certificate is not one of an authority (CA:TRUE and keyCertSign)"));
+        }
+        // The parser's error could quote the key, so it is not passed on.
+        let pair =
+            pair.map_err(|_| unfit("the key is not an EC P-256 key in PKCS#8 PEM (BEGIN PRIVATE KEY)"))?;
+        if parsed.public_key().raw != pair.subject_public_key_info().as_slice() {
+            return Err(unfit("the key does not match the certificate"));
+        }
+        let valid = validity_of(&der).ok_or_else(|| unfit("its dates cannot be read"))?;
+        if now < valid.from || valid.until < now.plus(MIN_REMAINING_VALIDITY) {
+            return Err(unfit("the certificate is not valid for the next 30 days"));
+        }
+        // Leaves out the certificates above it, because clients that trust them already have them.
+        let certificate = pem_of(&der);
+        Ok(Self { certificate, key: Zeroizing::new(pair.serialize_der()) })
+    }
+}
+
+/// The parameters of the realm's own authority certificate.
+fn own_authority(realm: RealmId, now: Timestamp) -> CertificateParams {
+    let valid = ValidityPeriod { from: now.minus(CA_BACKDATE), until: now.plus(CA_LIFETIME) };
+    let mut params = params(&format!("passquorum realm {realm}"), valid);
+    params.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
+    params.key_usages = vec![KeyUsagePurpose::KeyCertSign, KeyUsagePurpose::CrlSign];
+    params
+}
+
+/// The authority with its decrypted key.
+pub struct CertificateAuthority {
+    /// Has everything of the authority except its exact name.
+    issuer: Issuer<'static, KeyPair>,
+    /// The name as encoded in the authority's certificate.
+    name: Vec<u8>,
+    until: Timestamp,
+}
+
+/// The period in which a certificate is valid.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ValidityPeriod {
+    pub from: Timestamp,
+    pub until: Timestamp,
+}
+
+impl CertificateAuthority {
+    /// Reads the certificate (PEM) and the private key (PKCS#8 DER).
+    pub fn open(certificate: &str, key: &[u8]) -> Result<Self, CaError> {
+        let key = PrivatePkcs8KeyDer::from(key);
+        let key = KeyPair::from_pkcs8_der_and_sign_algo(&key, &PKCS_ECDSA_P256_SHA256)?;
+        let der = CertificateDer::from_pem_slice(certificate.as_bytes()).map_err(|_| CaError::Damaged)?;
+        let until = validity_of(&der).ok_or(CaError::Damaged)?.until;
+        let (_, parsed) = X509Certificate::from_der(&der).map_err(|_| CaError::Damaged)?;
+        let mut params = CertificateParams::default();
+        if let Some(id) = chain::key_id(&parsed) {
+            params.key_identifier_method = KeyIdMethod::PreSpecified(id);
+        }
+        let name = parsed.subject().as_raw().to_vec();
+        Ok(Self { issuer: Issuer::new(params, key), name, until })
+    }
+
+    /// Creates another certificate of the same authority, for the case that the present one is not valid yet. It can
+    /// replace the present one wherever that is trusted. This works only for an authority that the realm created
+    /// itself.
+    pub fn redated(&self, realm: RealmId, now: Timestamp, serial: [u8; 16]) -> Result<String, CaError> {
+        let mut params = own_authority(realm, now);
+        params.serial_number = Some(SerialNumber::from_slice(&serial));
+        let certificate = params.self_signed(self.issuer.key())?;
+        let (_, parsed) = X509Certificate::from_der(certificate.der()).map_err(|_| CaError::Damaged)?;
+        if parsed.subject().as_raw() != self.name {
+            return Err(CaError::Unsuitable("the realm did not issue it, and cannot renew it".to_owned()));
+        }
+        Ok(certificate.pem())
+    }
+
+    /// The validity of a certificate that is signed now for this life. It ends no later than the authority's own.
+    #[must_use]
+    pub fn validity(&self, now: Timestamp, life: Span) -> ValidityPeriod {
+        let before =
+            Span(life.0 / 10).min(Span(MAX_CERTIFICATE_LIFETIME.0.saturating_sub(life.0))).max(CLOCK_SKEW);
+        // Certificates store whole seconds.
+        let until = Timestamp(now.plus(life).min(self.until).0 / 1000 * 1000);
+        ValidityPeriod { from: now.minus(before), until }
+    }
+
+    /// Signs a certificate for the key of a signing request (PEM). The certificate names the node and the hosts of
+    /// its addresses.
+    pub fn sign(
+        &self,
+        csr: &str,
+        identity: &PeerIdentity,
+        hosts: &[String],
+        serial: [u8; 16],
+        valid: ValidityPeriod,
+    ) -> Result<String, CaError> {
+        let mut request = CertificateSigningRequestParams::from_pem(csr).map_err(CaError::BadRequest)?;
+        let mut params = params(&format!("passquorum node {}", identity.node), valid);
+        params.subject_alt_names =
+            vec![uri(identity)?, dns(&identity.dns_name())?, dns(PeerIdentity::shared_name(identity.role))?];
+        for host in hosts {
+            if !identity.may_be_at(host) {
+                return Err(CaError::ReservedName(host.clone()));
+            }
+            let name = match host.parse::<IpAddr>() {
+                Ok(address) => SanType::IpAddress(address),
+                Err(_) => dns(host)?,
+            };
+            if !params.subject_alt_names.contains(&name) {
+                params.subject_alt_names.push(name);
+            }
+        }
+        params.serial_number = Some(SerialNumber::from_slice(&serial));
+        params.use_authority_key_identifier_extension = true;
+        params.is_ca = IsCa::ExplicitNoCa;
+        params.key_usages = vec![KeyUsagePurpose::DigitalSignature];
+        params.extended_key_usages =
+            vec![ExtendedKeyUsagePurpose::ServerAuth, ExtendedKeyUsagePurpose::ClientAuth];
+        request.params = params;
+        let certificate = request.signed_by(&self.issuer)?;
+        Ok(pem_of(&chain::issued_by(&self.name, self.issuer.key(), certificate.der())?))
+    }
+}
+
+/// The SHA-256 hash of a certificate's SubjectPublicKeyInfo. Join tokens contain this hash of the authority.
+pub fn pin_of(certificate: &CertificateDer<'_>) -> Result<[u8; 32], CaError> {
+    let (_, parsed) = X509Certificate::from_der(certificate).map_err(|_| CaError::Damaged)?;
+    Ok(Sha256::digest(parsed.public_key().raw).into())
+}
+
+/// [`pin_of`] a PEM certificate.
+pub fn pin_of_pem(certificate: &str) -> Result<[u8; 32], CaError> {
+    let der = CertificateDer::from_pem_slice(certificate.as_bytes()).map_err(|_| CaError::Damaged)?;
+    pin_of(&der)
+}
+
+/// The validity of a certificate.
+#[must_use]
+pub fn validity_of(certificate: &CertificateDer<'_>) -> Option<ValidityPeriod> {
+    let (_, parsed) = X509Certificate::from_der(certificate).ok()?;
+    let time = |seconds: i64| Some(Timestamp(u64::try_from(seconds).ok()?.saturating_mul(1000)));
+    let validity = parsed.validity();
+    Some(ValidityPeriod {
+        from: time(validity.not_before.timestamp())?,
+        until: time(validity.not_after.timestamp())?,
+    })
+}
+
+/// [`validity_of`] a PEM certificate.
+#[must_use]
+pub fn validity_of_pem(certificate: &str) -> Option<ValidityPeriod> {
+    validity_of(&CertificateDer::from_pem_slice(certificate.as_bytes()).ok()?)
+}
+
+/// The host in `host:port` or `https://host:port/…`. An IPv6 address has brackets there.
+#[must_use]
+pub fn host_of(address: &str) -> &str {
+    let address = address.split_once("://").map_or(address, |(_, rest)| rest);
+    let authority = address.split('/').next().unwrap_or(address);
+    if let Some(rest) = authority.strip_prefix('[') {
+        return rest.split(']').next().unwrap_or(rest);
+    }
+    authority.rsplit_once(':').map_or(authority, |(host, _)| host)
+}
+
+fn pem_of(certificate: &CertificateDer<'_>) -> String {
+    let text = STANDARD.encode(certificate);
+    let lines: Vec<&str> =
+        text.as_bytes().chunks(64).filter_map(|line| std::str::from_utf8(line).ok()).collect();
+    format!("-----BEGIN CERTIFICATE-----\n{}\n-----END CERTIFICATE-----\n", lines.join("\n"))
+}
+
+fn params(name: &str, valid: ValidityPeriod) -> CertificateParams {
+    let mut params = CertificateParams::default();
+    params.distinguished_name = DistinguishedName::new();
+    params.distinguished_name.push(DnType::CommonName, name);
+    params.not_before = date(valid.from);
+    params.not_after = date(valid.until);
+    params
+}
+
+fn date(at: Timestamp) -> OffsetDateTime {
+    let seconds = i64::try_from(at.0 / 1000).unwrap_or(i64::MAX);
+    OffsetDateTime::from_unix_timestamp(seconds).unwrap_or(OffsetDateTime::UNIX_EPOCH)
+}
+
+fn uri(identity: &PeerIdentity) -> Result<SanType, CaError> {
+    let text = identity.uri();
+    text.clone().try_into().map(SanType::URI).map_err(|_| CaError::BadName(text))
+}
+
+fn dns(name: &str) -> Result<SanType, CaError> {
+    let fits = !name.is_empty()
+        && name.len() <= 253
+        && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '-' || c == '.');
+    let bad = || CaError::BadName(name.to_owned());
+    if !fits {
+        return Err(bad());
+    }
+    name.to_owned().try_into().map(SanType::DnsName).map_err(|_| bad())
+}
+
+/// A signing request for a node's own key. Its subject is empty, since the authority decides about the names.
+pub fn signing_request(key: &KeyPair) -> Result<String, CaError> {
+    Ok(CertificateParams::default().serialize_request(key)?.pem()?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use passquorum_domain::state::instance::NodeRole;
+    use passquorum_domain::types::ids::NodeId;
+    use x509_parser::extensions::GeneralName;
+
+    const NOW: Timestamp = Timestamp(1_800_000_000_000);
+    const VALID: ValidityPeriod = ValidityPeriod { from: NOW, until: Timestamp(NOW.0 + 90 * 86_400_000) };
+
+    fn realm() -> RealmId {
+        RealmId(uuid::Uuid::from_u128(1))
+    }
+
+    fn identity() -> PeerIdentity {
+        PeerIdentity { realm: realm(), epoch: 1, node: NodeId(4), role: NodeRole::Voter }
+    }
+
+    #[test]
+    fn a_signed_certificate_names_the_node_and_the_authority_is_pinned_by_its_key() {
+        let new = NewCa::create(realm(), NOW).unwrap();
+        let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
+        let csr = signing_request(&KeyPair::generate().unwrap()).unwrap();
+        let hosts = ["127.0.0.1".to_owned(), "node.example.com".to_owned()];
+        let pem = authority.sign(&csr, &identity(), &hosts, [5; 16], VALID).unwrap();
+        let der = CertificateDer::from_pem_slice(pem.as_bytes()).unwrap();
+        assert_eq!(PeerIdentity::of_certificate(&der).unwrap(), identity());
+        assert_eq!(validity_of(&der).unwrap().until, VALID.until);
+        let (_, parsed) = X509Certificate::from_der(&der).unwrap();
+        let authority_der = CertificateDer::from_pem_slice(new.certificate.as_bytes()).unwrap();
+        let (_, issuer) = X509Certificate::from_der(&authority_der).unwrap();
+        parsed.verify_signature(Some(issuer.public_key())).unwrap();
+        assert!(!parsed.is_ca());
+        assert_eq!(pin_of_pem(&new.certificate).unwrap(), pin_of(&authority_der).unwrap());
+        assert_ne!(pin_of(&authority_der).unwrap(), pin_of(&der).unwrap());
+    }
+
+    #[test]
+    fn a_request_that_its_key_did_not_sign_and_hosts_that_are_no_names_are_refused() {
+        let new = NewCa::create(realm(), NOW).unwrap();
+        let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
+        let csr = signing_request(&KeyPair::generate().unwrap()).unwrap();
+        let bad_host = authority.sign(&csr, &identity(), &["a b".to_owned()], [5; 16], VALID);
+        assert!(matches!(bad_host, Err(CaError::BadName(_))));
+        for bad in ["", "-----BEGIN CERTIFICATE REQUEST-----\nAAAA\n-----END CERTIFICATE REQUEST-----\n"] {
+            let refused = authority.sign(bad, &identity(), &[], [5; 16], VALID);
+            assert!(matches!(refused, Err(CaError::BadRequest(_))));
+        }
+    }
+
+    #[test]
+    fn a_certificate_begins_well_before_it_is_made_and_is_not_longer_than_browsers_take() {
+        let new = NewCa::create(realm(), NOW).unwrap();
+        let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
+        for (life, before) in [(1, 1), (24 * 90, 24 * 9), (24 * 390, 24 * 8), (24 * 398, 1)] {
+            let valid = authority.validity(NOW, Span::hours(life));
+            assert_eq!(
+                valid,
+                ValidityPeriod { from: NOW.minus(Span::hours(before)), until: NOW.plus(Span::hours(life)) }
+            );
+        }
+        let own = CertificateDer::from_pem_slice(new.certificate.as_bytes()).unwrap();
+        assert!(validity_of(&own).unwrap().from < NOW.minus(Span::hours(24 * 365 * 9)));
+    }
+
+    #[test]
+    fn nodes_inside_share_a_name_that_none_of_the_perimeter_can_get() {
+        let new = NewCa::create(realm(), NOW).unwrap();
+        let authority = CertificateAuthority::open(&new.certificate, &new.key).unwrap();
+        let csr = signing_request(&KeyPair::generate().unwrap()).unwrap();
+        let names = |role, host: &str| {
+            let pem = authority.sign(
+                &csr,
+                &PeerIdentity { role, ..identity() },
+                &[host.to_owned()],
+                [5; 16],
+                VALID,
+            )?;
+            let der = CertificateDer::from_pem_slice(pem.as_bytes()).unwrap();
+            assert!(PeerIdentity::has_shared_name(&der));
+            let (_, parsed) = X509Certificate::from_der(&der).unwrap();
+            let names = parsed.subject_alternative_name().unwrap().unwrap().value.general_names.clone();
+            let is_name = |name: &&GeneralName<'_>| matches!(name, GeneralName::DNSName(_));
+            Ok::<_, CaError>(names.iter().filter(is_name).map(ToString::to_string).collect::<String>())
+        };
+        for role in [NodeRole::Voter, NodeRole::SiteLearner] {
+            let names = names(role, "node.passquorum").unwrap();
+            assert_eq!(names, "DNSName(node-4.passquorum)DNSName(node.passquorum)");
+        }
+        let outside = names(NodeRole::DmzLearner, "pw.example.com").unwrap();
+        assert!(outside.contains("(perimeter.passquorum)") && !outside.contains("(node.passquorum)"));
+        let refused = names(NodeRole::DmzLearner, "node.passquorum").unwrap_err();
+        assert!(matches!(refused, CaError::ReservedName(_)), "{refused}");
+    }
+
+    #[test]
+    fn hosts_are_cut_out_of_addresses_and_urls() {
+        for (address, host) in [
+            ("127.0.0.1:80", "127.0.0.1"),
+            ("https://a.example:8443/x", "a.example"),
+            ("[::1]:80", "::1"),
+            ("https://[::1]", "::1"),
+            ("plain", "plain"),
+        ] {
+            assert_eq!(host_of(address), host);
+        }
+    }
+
+    /// A company's root authority and an intermediate one with its key, all PEM.
+    fn company(usages: Vec<KeyUsagePurpose>) -> (String, String, String) {
+        let root_key = KeyPair::generate().unwrap();
+        let key = KeyPair::generate_for(&PKCS_ECDSA_P256_SHA256).unwrap();
+        let valid = ValidityPeriod::lasting(NOW, Span::hours(24 * 365));
+        let mut root = params("Example Root", valid);
+        root.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
+        let root_pem = root.self_signed(&root_key).unwrap().pem();
+        let mut below = params("Example Passwords", valid);
+        below.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
+        below.key_usages = usages;
+        let certificate = below.signed_by(&key, &Issuer::new(root, root_key)).unwrap().pem();
+        (root_pem, certificate, key.serialize_pem())
+    }
+
+    #[test]
+    fn who_trusts_a_companys_root_trusts_the_nodes_of_a_realm_below_it() {
+        let (root, certificate, key) = company(vec![KeyUsagePurpose::KeyCertSign]);
+        // The file may also contain the root, even in first place.
+        let brought = NewCa::bring(&format!("{root}{certificate}"), &key, NOW).unwrap();
+        let authority = CertificateAuthority::open(&brought.certificate, &brought.key).unwrap();
+        let valid = authority.validity(NOW, Span::hours(24 * 3650));
+        assert!(valid.until < NOW.plus(Span::hours(24 * 366)), "no certificate outlives its authority");
+        let csr = signing_request(&KeyPair::generate().unwrap()).unwrap();
+        let hosts = ["pw.example.com".to_owned()];
+        let node = authority.sign(&csr, &identity(), &hosts, [5; 16], VALID).unwrap();
+        let der = |pem: &str| CertificateDer::from_pem_slice(pem.as_bytes()).unwrap();
+        let now = rustls::pki_types::UnixTime::since_unix_epoch(std::time::Duration::from_millis(NOW.0));
+        // Browsers trust the root and receive both certificates. Peers trust only the realm's authority.
+        for anchor in [&root, &brought.certificate] {
+            let mut roots = rustls::RootCertStore::empty();
+            roots.add(der(anchor)).unwrap();
+            let provider = std::sync::Arc::new(rustls::crypto::ring::default_provider());
+            let verifier =
+                rustls::client::WebPkiServerVerifier::builder_with_provider(roots.into(), provider)
+                    .build()
+                    .unwrap();
+            let name = "pw.example.com".try_into().unwrap();
+            use rustls::client::danger::ServerCertVerifier as _;
+            let above = [der(&brought.certificate)];
+            verifier.verify_server_cert(&der(&node), &above, &name, &[], now).unwrap();
+        }
+    }
+
+    #[test]
+    fn what_cannot_be_an_authority_is_named() {
+        let (root, certificate, key) = company(vec![KeyUsagePurpose::KeyCertSign]);
+        let (_, no_authority, its_key) = company(vec![KeyUsagePurpose::DigitalSignature]);
+        let late = NOW.plus(Span::hours(24 * 340));
+        for (certificate, key, now, why) in [
+            ("no PEM", key.as_str(), NOW, "contains no certificate"),
+            (&*no_authority, &*its_key, NOW, "keyCertSign"),
+            (&*certificate, &*its_key, NOW, "does not match the certificate"),
+            (&*certificate, &*root, NOW, "P-256"),
+            (&*certificate, &*key, late, "30 days"),
+        ] {
+            let refused = NewCa::bring(certificate, key, now).map(|_| ()).unwrap_err().to_string();
+            assert!(refused.contains(why), "{refused}");
+        }
+    }
+}

@@ -1,0 +1,275 @@
+//! Builds the routes and the leader's duties of a node from its parts, by its role.
+
+use super::leader_tasks::LeaderTasks;
+use crate::background::backup::RealmBackups;
+use crate::background::controllers::{ControllerMonitor, SharedBreachList};
+use crate::background::email::{EmailSender, SmtpTransport};
+use crate::background::extensions::{NoExtensions, NodeExtensions};
+use crate::background::history::NodeHistory;
+use crate::background::webhooks::{WebhookSender, WebhookTiming};
+use crate::breaches::BreachFile;
+use crate::config::{NodeConfig, ServedSite};
+use crate::host::env::NodeEnv;
+use crate::http::services::NetworkServices;
+use crate::keys::certifier::RealmCertifier;
+use crate::keys::key_admin::NodeKeyAdmin;
+use crate::keys::keyring::Keyring;
+use crate::keys::renewal::CertificateRenewer;
+use crate::keys::rotation::KeyRotation;
+use crate::realm::admission::RealmAdmission;
+use crate::realm::bundles::RealmBundles;
+use crate::realm::directories::{NoDirectories, RealmDirectories};
+use crate::realm::gateway::{GatewayClient, GatewayServer};
+use crate::telemetry::health::{self, HealthChecker};
+use crate::telemetry::instrumented::InstrumentedDirectories;
+use crate::telemetry::metrics::Metrics;
+use crate::telemetry::metrics::gauges::ScrapeContext;
+use crate::telemetry::monitoring::{self, MonitoringState};
+use axum::Router;
+use axum::extract::Request;
+use axum::middleware::{Next, from_fn};
+use axum::response::Response;
+use http::{HeaderValue, Method, header};
+use passquorum_ad_sync::DnsResolver;
+use passquorum_ad_sync::mirror::{MirrorStatus, MirrorTask, MirrorTiming};
+use passquorum_domain::ports::history::{History, NoHistory};
+use passquorum_domain::ports::history_admin::HistoryAdmin;
+use passquorum_domain::ports::{BreachList, Consensus, DirectoryProvider, ExtensionRunner, MembershipAdmin};
+use passquorum_raft::Cluster;
+use passquorum_sites::{Locales, Ports, SiteSettings, Sites};
+use passquorum_sites_engine::profiles::logon_names::CensusNames;
+use std::sync::Arc;
+use tokio::sync::watch;
+
+/// The parts that the sites need.
+pub(super) struct NodeComponents<'a> {
+    pub(super) config: &'a NodeConfig,
+    pub(super) cluster: &'a Arc<Cluster>,
+    /// The same, with metrics and traces.
+    pub(super) consensus: &'a Arc<dyn Consensus>,
+    pub(super) metrics: &'a Arc<Metrics>,
+    pub(super) keyring: &'a Arc<Keyring>,
+    pub(super) certifier: &'a Arc<RealmCertifier>,
+    pub(super) renewal: &'a Arc<CertificateRenewer>,
+    pub(super) key_admin: &'a Arc<KeyRotation>,
+    pub(super) env: &'a NodeEnv,
+    pub(super) locales: &'a Locales,
+    pub(super) breaches: &'a Arc<dyn BreachList>,
+    pub(super) extensions: &'a Arc<NodeExtensions>,
+}
+
+/// The routes of the node's port and of its local socket.
+pub(super) struct NodeRouters {
+    pub(super) health: Arc<HealthChecker>,
+    pub(super) public: Router,
+    pub(super) local: Router,
+}
+
+impl NodeComponents<'_> {
+    fn ports(
+        &self,
+        directories: Arc<dyn DirectoryProvider>,
+        extensions: Arc<dyn ExtensionRunner>,
+        history: Arc<impl History + HistoryAdmin + 'static>,
+    ) -> Ports {
+        let env = self.env;
+        Ports {
+            consensus: Arc::clone(self.consensus),
+            directories: Arc::new(InstrumentedDirectories {
+                inner: directories,
+                metrics: Arc::clone(self.metrics),
+            }),
+            vault: Arc::clone(self.keyring) as _,
+            clock: Arc::clone(&env.clock),
+            entropy: Arc::clone(&env.entropy),
+            services: Arc::new(self.services()),
+            history: Arc::clone(&history) as _,
+            history_admin: history,
+            membership: Arc::clone(self.cluster) as Arc<dyn MembershipAdmin>,
+            admission: Arc::new(RealmAdmission {
+                consensus: Arc::clone(self.consensus),
+                keyring: Arc::clone(self.keyring),
+                certifier: Arc::clone(self.certifier),
+                learners: Arc::clone(self.cluster) as _,
+                clock: Arc::clone(&env.clock),
+                entropy: Arc::clone(&env.entropy),
+            }),
+            backups: Arc::new(RealmBackups::new(
+                Arc::clone(self.cluster),
+                Arc::clone(self.keyring),
+                Arc::clone(&env.clock),
+                Arc::clone(&env.entropy),
+            )),
+            key_admin: Arc::new(NodeKeyAdmin {
+                renewal: Arc::clone(self.renewal),
+                keys: Arc::clone(self.key_admin),
+                entropy: Arc::clone(&env.entropy),
+            }),
+            upgrades: Arc::clone(self.cluster) as _,
+            breaches: Arc::clone(self.breaches),
+            extensions,
+            bundles: Arc::new(RealmBundles {
+                consensus: Arc::clone(self.consensus),
+                certifier: Arc::clone(self.certifier),
+            }),
+        }
+    }
+
+    fn services(&self) -> NetworkServices {
+        NetworkServices { proxy: self.config.proxy.clone() }
+    }
+
+    fn settings(&self) -> SiteSettings {
+        let mut settings = SiteSettings::new(self.config.name.clone());
+        settings.locales = self.locales.clone();
+        settings.trusted_proxies = self.config.trusted_proxies.clone();
+        settings.requests_per_source = self.config.site_connections.per_source;
+        settings.manual = self.env.manual;
+        settings
+    }
+
+    fn scraped(&self, health: &Arc<HealthChecker>) -> MonitoringState {
+        let around = ScrapeContext { data: self.config.data.clone(), started: self.env.clock.now() };
+        MonitoringState { health: Arc::clone(health), metrics: Arc::clone(self.metrics), around }
+    }
+
+    /// For a node that holds the realm key: all sites, the API, and the leader's duties.
+    pub(super) fn inner(
+        &self,
+        health: Arc<HealthChecker>,
+        told: [watch::Sender<MirrorStatus>; 2],
+    ) -> (NodeRouters, LeaderTasks) {
+        let [status, points] = told;
+        let cluster = self.cluster;
+        let names = match self.config.name_servers.as_slice() {
+            [] => DnsResolver::of_host(),
+            servers => DnsResolver::of_servers(servers),
+        };
+        let directories = Arc::new(RealmDirectories::new(
+            Arc::clone(cluster) as _,
+            Arc::clone(self.keyring) as _,
+            self.config.demo_directory.clone(),
+            names.in_site(self.config.directory_site.clone()),
+        ));
+        let mirror = MirrorTask {
+            node: cluster.node(),
+            leadership: cluster.leadership(),
+            states: cluster.states(),
+            reads: Arc::clone(cluster) as _,
+            containers: Arc::clone(&directories) as _,
+            timing: MirrorTiming::default(),
+            clock: Arc::clone(&self.env.clock),
+            status,
+            points,
+        };
+        let controllers = self.controller_watch(Arc::clone(&directories));
+        let vault = Arc::clone(self.keyring);
+        let clock = Arc::clone(&self.env.clock);
+        let history = NodeHistory::new(Arc::clone(cluster), vault, clock, &self.config.data);
+        let ports = self.ports(directories, Arc::clone(self.extensions) as _, Arc::clone(&history));
+        let local = crate::realm::controller_check::router(Arc::clone(&ports.directories));
+        let messenger = self.messenger(&ports);
+        let sites = Sites::new(ports, self.settings());
+        let keyring = Arc::clone(self.keyring);
+        let clock = Arc::clone(&self.env.clock);
+        let stopping = Arc::clone(&health);
+        let can_serve = move || keyring.holds_key() && !stopping.is_draining();
+        cluster.open_gateway(Arc::new(GatewayServer::new(
+            sites.self_service(),
+            can_serve,
+            clock,
+            cluster.refusals(),
+        )));
+        let daily = sites.daily_tasks(cluster.leadership(), Arc::clone(cluster) as _);
+        let router = |served: &[ServedSite]| {
+            let monitoring = monitoring::router(self.scraped(&health));
+            sites.router_with(served, monitoring).merge(health::probes(Arc::clone(&health)))
+        };
+        let all = router(&ServedSite::ALL);
+        let public =
+            if self.config.serves == ServedSite::ALL { all.clone() } else { router(&self.config.serves) };
+        let duties = LeaderTasks { mirror, daily, postman: self.postman(), messenger, controllers, history };
+        (NodeRouters { health, public, local: all.merge(local) }, duties)
+    }
+
+    /// For a node in the perimeter: the Self-Service site, whose work the voters do, and the health checks. Only the
+    /// host's operator can read its status and metrics.
+    pub(super) fn perimeter(&self, health: Arc<HealthChecker>) -> NodeRouters {
+        let ports = self.ports(Arc::new(NoDirectories), Arc::new(NoExtensions), Arc::new(NoHistory));
+        let work = Arc::new(GatewayClient(Arc::clone(self.cluster)));
+        let local = monitoring::router(self.scraped(&health))
+            .merge(health::probes(Arc::clone(&health)))
+            .merge(passquorum_sites::perimeter_api(&ports));
+        let mut public = health::probes(Arc::clone(&health));
+        if self.config.serves.contains(&ServedSite::SelfService) {
+            let site = passquorum_sites::perimeter_router(ports, self.settings(), work);
+            public = site.layer(from_fn(part_after_a_form)).merge(public);
+        }
+        NodeRouters { health, public, local }
+    }
+}
+
+/// Closes the connection after a form, so that the buffers that held it are freed and overwritten.
+async fn part_after_a_form(request: Request, next: Next) -> Response {
+    let is_form = request.method() == Method::POST;
+    let mut response = next.run(request).await;
+    if is_form {
+        response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+    }
+    response
+}
+
+impl NodeComponents<'_> {
+    fn postman(&self) -> EmailSender {
+        let cluster = self.cluster;
+        let env = self.env;
+        let site = self.config.site_url.as_str().parse::<http::Uri>().ok();
+        let host = site.as_ref().and_then(http::Uri::host).unwrap_or("localhost").to_owned();
+        EmailSender {
+            node: cluster.node(),
+            leadership: cluster.leadership(),
+            states: cluster.states(),
+            reads: Arc::clone(cluster) as _,
+            consensus: Arc::clone(self.consensus),
+            keyring: Arc::clone(self.keyring),
+            clock: Arc::clone(&env.clock),
+            entropy: Arc::clone(&env.entropy),
+            transport: Arc::new(SmtpTransport::new(host, self.services())),
+        }
+    }
+
+    fn controller_watch(&self, directories: Arc<RealmDirectories>) -> ControllerMonitor {
+        let cluster = self.cluster;
+        let env = self.env;
+        ControllerMonitor {
+            node: cluster.node(),
+            leadership: cluster.leadership(),
+            states: cluster.states(),
+            reads: Arc::clone(cluster) as _,
+            consensus: Arc::clone(self.consensus),
+            directories,
+            certifier: Arc::clone(self.certifier),
+            breaches: SharedBreachList::new(self.config.breached_passwords.clone().map(BreachFile)),
+            clock: Arc::clone(&env.clock),
+            entropy: Arc::clone(&env.entropy),
+        }
+    }
+
+    fn messenger(&self, ports: &Ports) -> WebhookSender {
+        let cluster = self.cluster;
+        let env = self.env;
+        WebhookSender {
+            node: cluster.node(),
+            leadership: cluster.leadership(),
+            states: cluster.states(),
+            reads: Arc::clone(cluster) as _,
+            consensus: Arc::clone(self.consensus),
+            keyring: Arc::clone(self.keyring),
+            clock: Arc::clone(&env.clock),
+            entropy: Arc::clone(&env.entropy),
+            names: Arc::new(CensusNames::new(ports.clone())),
+            services: self.services(),
+            timing: WebhookTiming::default(),
+        }
+    }
+}

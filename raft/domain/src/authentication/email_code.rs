@@ -1,0 +1,226 @@
+//! One-time codes by mail, with which a user proves their identity. Each is valid once, in the run that asked for
+//! it.
+//!
+//! The digits never enter the log. It has their keyed hash, which covers the run too. Attempts are counted as for
+//! answers. A visitor who is no user gets a code as well, which is sent nowhere, so that both cases cost the same
+//! time.
+
+use crate::types::ids::{EmailId, KeyedHash};
+use crate::types::sealed::Sealed;
+use crate::types::time::{Span, Timestamp};
+use secrecy::{ExposeSecret, SecretString};
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+use zeroize::Zeroizing;
+
+/// A new code.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NewEmailCode {
+    /// The user.
+    pub subject: KeyedHash,
+    /// Keyed hash of the run, the user and the digits.
+    pub secret: KeyedHash,
+    /// How long it is valid; at most [`EmailCode::MAX_LIFETIME`].
+    pub life: Span,
+    /// The mail; `None` if there is no address to send it to.
+    pub mail: Option<SealedEmail>,
+}
+
+/// A mail that a command queues beside its own work.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SealedEmail {
+    pub id: EmailId,
+    /// The sealed [`crate::email::EmailMessage`].
+    pub content: Sealed,
+}
+
+/// The record of the codes recently sent to one user.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EmailCode {
+    /// The keyed hash of the latest code, until it is used.
+    secret: Option<KeyedHash>,
+    /// When the latest code expires.
+    until: Timestamp,
+    /// When the latest code was created.
+    made_at: Timestamp,
+    /// When the current rate-limit window began.
+    first_at: Timestamp,
+    /// The number of codes created since `first_at`.
+    count: u32,
+    /// Wrong guesses at the latest code.
+    wrong: u32,
+}
+
+impl EmailCode {
+    /// The maximum lifetime of a code.
+    pub const MAX_LIFETIME: Span = Span::minutes(30);
+    /// How many codes a user may be sent within [`EmailCode::RATE_WINDOW`].
+    pub const MAX_SENT: u32 = 5;
+    /// The length of the rate-limit window.
+    pub const RATE_WINDOW: Span = Span::hours(1);
+    /// How many wrong tries one code allows. The user's own counter limits guesses too.
+    pub const MAX_FAILURES: u32 = 5;
+    /// The minimum time between two codes.
+    pub const RESEND_INTERVAL: Span = Span::seconds(30);
+
+    /// The key of the codes that a user has asked for after a proof. No stranger can replace them or use up their allowance.
+    pub(crate) fn key_after_proof(subject: KeyedHash) -> KeyedHash {
+        KeyedHash(
+            Sha256::new_with_prefix(b"mail code after a proof").chain_update(subject.0).finalize().into(),
+        )
+    }
+
+    /// Returns the record after a new code is issued. If the rate limit refuses the code, the error is the time at
+    /// which the next one is allowed.
+    pub(crate) fn after(
+        before: Option<&Self>,
+        secret: KeyedHash,
+        life: Span,
+        at: Timestamp,
+    ) -> Result<Self, Timestamp> {
+        let until = at.plus(life.min(Self::MAX_LIFETIME));
+        let fresh = Self { secret: Some(secret), until, made_at: at, first_at: at, count: 1, wrong: 0 };
+        let Some(before) = before.filter(|before| at.since(before.first_at) < Self::RATE_WINDOW) else {
+            return Ok(fresh);
+        };
+        if before.count >= Self::MAX_SENT {
+            return Err(before.first_at.plus(Self::RATE_WINDOW));
+        }
+        if at.since(before.made_at) < Self::RESEND_INTERVAL {
+            return Err(before.made_at.plus(Self::RESEND_INTERVAL));
+        }
+        Ok(Self { first_at: before.first_at, count: before.count.saturating_add(1), ..fresh })
+    }
+
+    /// Whether `secret` matches and the code is still valid at `at`. Compares in constant time.
+    pub(crate) fn is(&self, secret: &KeyedHash, at: Timestamp) -> bool {
+        let same = |kept: &KeyedHash| bool::from(subtle::ConstantTimeEq::ct_eq(&kept.0[..], &secret.0[..]));
+        self.secret.as_ref().is_some_and(same) && at < self.until
+    }
+
+    /// Counts a wrong guess. The last allowed one invalidates the code.
+    pub(crate) fn missed(self) -> Self {
+        let wrong = self.wrong.saturating_add(1);
+        Self { wrong, secret: self.secret.filter(|_| wrong < Self::MAX_FAILURES), ..self }
+    }
+
+    /// Marks the code as used.
+    pub(crate) fn used(self) -> Self {
+        Self { secret: None, ..self }
+    }
+
+    /// Returns the record shifted back to `at`, if a fast clock dated it in the future.
+    pub(crate) fn clamped_to(&self, at: Timestamp) -> Option<Self> {
+        let ahead = self.made_at.since(at);
+        (self.made_at > at).then(|| Self {
+            until: self.until.minus(ahead),
+            made_at: at,
+            first_at: self.first_at.min(at),
+            ..self.clone()
+        })
+    }
+
+    /// Whether both the code and the rate-limit window have expired.
+    pub(crate) fn is_past(&self, at: Timestamp) -> bool {
+        at >= self.until && at.since(self.first_at) >= Self::RATE_WINDOW
+    }
+}
+
+/// The digits of a code.
+#[derive(Debug, Clone)]
+pub struct EmailCodeText(SecretString);
+
+impl EmailCodeText {
+    /// Digits from random bytes. All values are practically equally likely: 2^128 is much more than 10^10.
+    #[must_use]
+    pub fn made_of(random: [u8; 16], digits: u8) -> Self {
+        let mut left = u128::from_be_bytes(random);
+        let mut text = Zeroizing::new(String::with_capacity(usize::from(digits)));
+        for _ in 0..digits {
+            text.extend(char::from_digit(u32::try_from(left % 10).unwrap_or_default(), 10));
+            left /= 10;
+        }
+        Self(SecretString::from(text.as_str()))
+    }
+
+    /// Reads typed digits of any script. Blanks and hyphens do not matter. `None` if the number of digits is
+    /// wrong.
+    #[must_use]
+    pub fn parse(typed: &str, digits: u8) -> Option<Self> {
+        let mut text = Zeroizing::new(String::with_capacity(usize::from(digits)));
+        let typed = Zeroizing::new(passquorum_text::folded(typed));
+        for letter in typed.chars().filter(|letter| !letter.is_whitespace() && *letter != '-') {
+            if !letter.is_ascii_digit() || text.len() >= usize::from(digits) {
+                return None;
+            }
+            text.push(letter);
+        }
+        (text.len() == usize::from(digits)).then(|| Self(SecretString::from(text.as_str())))
+    }
+
+    /// The digits, for the mail and for hashing only.
+    #[must_use]
+    pub fn expose(&self) -> &str {
+        self.0.expose_secret()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    const SECRET: KeyedHash = KeyedHash([1; 32]);
+
+    fn after(before: Option<&EmailCode>, at: u64) -> Result<EmailCode, Timestamp> {
+        EmailCode::after(before, SECRET, Span::minutes(10), Timestamp(at))
+    }
+
+    #[test]
+    fn codes_follow_one_another_slowly_and_only_so_many_within_an_hour() {
+        let mut code = after(None, 0).unwrap();
+        assert_eq!(after(Some(&code), 29_999), Err(Timestamp(30_000)));
+        for number in 1..5 {
+            code = after(Some(&code), number * 30_000).unwrap();
+        }
+        let hour = 3_600_000;
+        assert_eq!(after(Some(&code), hour - 1), Err(Timestamp(hour)));
+        assert!(!code.is_past(Timestamp(hour - 1)) && code.is_past(Timestamp(hour)));
+        assert_eq!(after(Some(&code), hour).unwrap(), after(None, hour).unwrap());
+    }
+
+    #[test]
+    fn a_code_is_good_until_its_end_or_until_it_is_used() {
+        let code = EmailCode::after(None, SECRET, Span::hours(9), Timestamp(0)).unwrap();
+        assert!(code.is(&SECRET, Timestamp(1_799_999)) && !code.is(&SECRET, Timestamp(1_800_000)));
+        assert!(!code.is(&KeyedHash([2; 32]), Timestamp(0)));
+        assert!(!code.clone().used().is(&SECRET, Timestamp(0)));
+        let tried = (1..EmailCode::MAX_FAILURES).fold(code, |code, _| code.missed());
+        assert!(tried.is(&SECRET, Timestamp(0)));
+        assert!(!tried.missed().is(&SECRET, Timestamp(0)), "it takes so many wrong tries and no more");
+    }
+
+    #[test]
+    fn digits_of_another_script_and_a_pasted_dash_are_read() {
+        for typed in [
+            "\u{661}\u{662}\u{663}\u{2013}\u{664}\u{665}\u{666}",
+            "\u{ff11}\u{ff12}\u{ff13}456",
+            "\u{200e}123\u{a0}456",
+        ] {
+            assert_eq!(EmailCodeText::parse(typed, 6).unwrap().expose(), "123456", "{typed:?}");
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn what_was_made_is_read_however_it_is_typed(random: [u8; 16], digits in 6_u8..=10) {
+            let text = EmailCodeText::made_of(random, digits);
+            let (first, rest) = text.expose().split_at(3);
+            let typed = format!(" {first} - {rest}");
+            let read = EmailCodeText::parse(&typed, digits).unwrap();
+            prop_assert_eq!(read.expose(), text.expose());
+            prop_assert!(EmailCodeText::parse(&typed, digits + 1).is_none());
+            prop_assert!(EmailCodeText::parse(&typed, digits - 1).is_none());
+        }
+    }
+}

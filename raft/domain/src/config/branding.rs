@@ -1,0 +1,136 @@
+//! How the pages look: the organisation's own logo, colours, name, help text and footer.
+
+mod colour;
+mod logo;
+
+pub use colour::{AccentColours, Colour, ColourScheme, LowContrastError, ParseColourError};
+pub use logo::{ImageFormat, Logo, LogoError};
+
+use super::{InvalidField, ValidationError};
+use crate::types::feature_level::FeatureLevel;
+use serde::{Deserialize, Serialize};
+
+/// The organisation's branding. Unset fields use the product's defaults.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Branding {
+    /// What the product is called at the foot of each page; at most 60 characters.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub product: String,
+    /// The picture at the head of each page.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub logo: Option<Logo>,
+    /// The logo on dark pages, from feature level 8 on.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub dark_logo: Option<Logo>,
+    /// The colour of links, buttons and marks.
+    #[serde(default, skip_serializing_if = "AccentColours::is_usual")]
+    pub accent: AccentColours,
+    /// Where the link for help leads.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub help: String,
+    /// The helpdesk's telephone number; at most 40 characters. From the seventh feature level on.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub phone: String,
+    /// A line at the foot of each page; at most 200 characters.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub footer: String,
+}
+
+/// How an address for help may start. Nothing else becomes a link.
+const HELP_URL_SCHEMES: [&str; 3] = ["https://", "http://", "mailto:"];
+
+impl Branding {
+    #[must_use]
+    pub fn is_usual(&self) -> bool {
+        *self == Self::default()
+    }
+
+    /// The lowest feature level that allows this branding.
+    pub(super) fn needs(&self) -> FeatureLevel {
+        let phone = (!self.phone.is_empty()).then_some(FeatureLevel::SEVENTH);
+        let dark_logo = self.dark_logo.as_ref().map(|_| FeatureLevel::EIGHTH);
+        [phone, self.logo.as_ref().map(Logo::needs), dark_logo]
+            .into_iter()
+            .flatten()
+            .fold(FeatureLevel::START, Ord::max)
+    }
+
+    pub(super) fn problems(&self, level: FeatureLevel) -> Vec<InvalidField> {
+        let mut problems = Vec::new();
+        let mut add = |field: &str, fault| {
+            problems.push(InvalidField { field: format!("general.looks.{field}"), fault });
+        };
+        let lines =
+            [("product", &self.product, 60), ("phone", &self.phone, 40), ("footer", &self.footer, 200)];
+        for (field, text, most) in lines {
+            if text.chars().count() > most || text.chars().any(char::is_control) {
+                add(field, ValidationError::OptionalLine { most });
+            }
+        }
+        for (field, logo) in [("logo", &self.logo), ("dark_logo", &self.dark_logo)] {
+            if let Some(fault) = logo.as_ref().and_then(|logo| logo.fault(level)) {
+                add(field, ValidationError::Logo(fault));
+            }
+        }
+        for (mode, colour) in self.accent.colours() {
+            if let Err(fault) = mode.check(colour) {
+                add(&format!("accent.{}", mode.name()), ValidationError::LowContrast(fault));
+            }
+        }
+        let is_link = HELP_URL_SCHEMES.iter().any(|scheme| {
+            self.help.strip_prefix(scheme).is_some_and(|rest| !rest.is_empty() && !rest.starts_with('/'))
+        });
+        let is_plain = self.help.len() <= 500 && self.help.bytes().all(|byte| byte.is_ascii_graphic());
+        let is_taken = self.help.is_empty() || (is_link && is_plain);
+        if !is_taken {
+            add("help", ValidationError::HelpAddress);
+        }
+        problems
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_part_is_checked_and_named() {
+        let looks = Branding {
+            product: "x".repeat(61),
+            logo: Some(Logo::from(b"GIF89a".to_vec())),
+            dark_logo: Some(Logo::from(Vec::new())),
+            accent: AccentColours { light: Some("#ffdd00".parse().unwrap()), dark: None },
+            help: "javascript:alert(1)".into(),
+            phone: "1".repeat(41),
+            footer: "two\nlines".into(),
+        };
+        let fields: Vec<_> =
+            looks.problems(FeatureLevel::CURRENT).into_iter().map(|problem| problem.field).collect();
+        let named = ["product", "phone", "footer", "logo", "dark_logo", "accent.light", "help"];
+        assert_eq!(fields, named.map(|name| format!("general.looks.{name}")));
+        assert_eq!(Branding::default().problems(FeatureLevel::CURRENT), []);
+    }
+
+    #[test]
+    fn help_is_a_page_or_a_mail_address() {
+        let is_taken = |help: &str| {
+            Branding { help: help.into(), ..Branding::default() }.problems(FeatureLevel::CURRENT).is_empty()
+        };
+        for good in ["https://help.corp.example/reset?a=1", "http://intranet/", "mailto:help@corp.example"] {
+            assert!(is_taken(good), "{good}");
+        }
+        for bad in [
+            "//help",
+            "https://",
+            "https:///x",
+            "data:text/html,x",
+            "https://a b",
+            " https://a",
+            "HTTPS",
+            "https://a/\u{202e}",
+        ] {
+            assert!(!is_taken(bad), "{bad}");
+        }
+    }
+}

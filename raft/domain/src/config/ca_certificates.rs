@@ -1,0 +1,202 @@
+//! Checks the certificate authorities that a change adds: they must be certificates that can verify servers, and
+//! never a private key.
+//!
+//! This runs before a change is proposed and is no rule of the replicated state, so what a realm has stored already
+//! keeps working.
+
+use super::{ConfigChange, ConfigProblem, DirectoryEndpoint, DomainConnection, GeneralSettings, RealmConfig};
+use passquorum_text::{authorities, holds_key};
+use std::collections::BTreeSet;
+
+/// Validation of the configuration refuses a text without this marker anyway.
+const PEM_BEGIN: &str = "-----BEGIN CERTIFICATE-----";
+
+impl RealmConfig {
+    /// Converts the change's new lists of authorities to plain PEM. Also returns whether private keys were removed.
+    ///
+    /// # Errors
+    /// One problem for each new list that has an incomplete certificate.
+    pub fn with_plain_authorities(
+        &self,
+        mut change: ConfigChange,
+    ) -> Result<(ConfigChange, bool), Vec<ConfigProblem>> {
+        let found = match &mut change {
+            ConfigChange::PutConnection(connection) => {
+                let place = self.connections.iter().position(|present| present.id == connection.id);
+                of_connection(place.unwrap_or(self.connections.len()), connection).into_iter().collect()
+            }
+            ConfigChange::SetGeneral(general) => of_general(general),
+            ConfigChange::Replace(config) => of_config(config),
+            _ => Vec::new(),
+        };
+        let had_key = self.make_plain(found)?;
+        Ok((change, had_key))
+    }
+
+    /// Like [`Self::with_plain_authorities`], for a whole configuration that replaces this one.
+    ///
+    /// # Errors
+    /// One problem for each new list that has an incomplete certificate.
+    pub fn plain_successor(&self, mut next: Self) -> Result<Self, Vec<ConfigProblem>> {
+        self.make_plain(of_config(&mut next))?;
+        Ok(next)
+    }
+
+    fn make_plain(&self, found: CaFields<'_>) -> Result<bool, Vec<ConfigProblem>> {
+        let mut present = self.clone();
+        let kept: BTreeSet<&String> = of_config(&mut present).into_iter().map(|(_, text)| &*text).collect();
+        let mut problems = Vec::new();
+        let mut had_key = false;
+        for (field, text) in found {
+            let has_key = holds_key(text);
+            if text.trim().is_empty() || (kept.contains(text) && !has_key) {
+                continue;
+            }
+            had_key |= has_key;
+            match authorities(text) {
+                Ok(plain) => *text = plain,
+                Err(why) if text.contains(PEM_BEGIN) && !kept.contains(text) => {
+                    problems.push(ConfigProblem { field, message: why.to_string() });
+                }
+                Err(_) => {}
+            }
+        }
+        if problems.is_empty() { Ok(had_key) } else { Err(problems) }
+    }
+
+    /// Returns a copy without any private keys that were saved among the authorities.
+    #[must_use]
+    pub fn without_private_keys(&self) -> Self {
+        let mut shown = self.clone();
+        for (_, text) in of_config(&mut shown) {
+            if holds_key(text)
+                && let Ok(plain) = authorities(text)
+            {
+                *text = plain;
+            }
+        }
+        shown
+    }
+}
+
+type CaFields<'a> = Vec<(String, &'a mut String)>;
+
+fn of_config(config: &mut RealmConfig) -> CaFields<'_> {
+    let connections = config.connections.iter_mut().enumerate();
+    let connections = connections.filter_map(|(place, connection)| of_connection(place, connection));
+    connections.chain(of_general(&mut config.general)).collect()
+}
+
+fn of_connection(place: usize, connection: &mut DomainConnection) -> Option<(String, &mut String)> {
+    match &mut connection.endpoint {
+        DirectoryEndpoint::Ldaps(ldaps) => {
+            Some((format!("connections[{place}].authorities"), &mut ldaps.authorities))
+        }
+        DirectoryEndpoint::Embedded => None,
+    }
+}
+
+fn of_general(general: &mut GeneralSettings) -> CaFields<'_> {
+    let servers = general.mail.iter_mut().flat_map(|mail| &mut mail.servers).enumerate();
+    let servers = servers.map(|(place, server)| {
+        (format!("general.mail.servers[{place}].authorities"), &mut server.authorities)
+    });
+    let webhooks = general.webhooks.iter_mut().enumerate();
+    let webhooks = webhooks
+        .map(|(place, webhook)| (format!("general.webhooks[{place}].authorities"), &mut webhook.authorities));
+    let factors = &mut *general.factors;
+    let providers = factors.providers.iter_mut().enumerate().map(|(place, provider)| {
+        (format!("general.factors.providers[{place}].authorities"), &mut provider.authorities)
+    });
+    let issuers = factors.issuers.iter_mut().enumerate().map(|(place, issuer)| {
+        (format!("general.factors.issuers[{place}].authorities"), &mut issuer.authorities)
+    });
+    let database = general.history.database.iter_mut();
+    let database =
+        database.map(|one| ("general.history.database.authorities".to_owned(), &mut one.authorities));
+    let systems = general.passwords.connected_systems.iter_mut().enumerate().filter_map(|(place, system)| {
+        Some((
+            format!("general.passwords.connected_systems[{place}].target.scim.authorities"),
+            &mut system.scim_mut()?.authorities,
+        ))
+    });
+    servers.chain(webhooks).chain(providers).chain(issuers).chain(database).chain(systems).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::config::LdapsSettings;
+    use crate::directory::DistinguishedName;
+    use crate::types::blob::Blob;
+    use crate::types::ids::ConnectionId;
+    use crate::types::sealed::Sealed;
+    use uuid::Uuid;
+
+    /// A certificate made for this test. It grants no access.
+    const WHOLE: &str = include_str!("ca_certificates/example.pem");
+    const KEY: &str = "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n";
+    const CUT_OFF: &str = "-----BEGIN CERTIFICATE-----\nMII=\n-----END CERTIFICATE-----\n";
+
+    fn connection(authorities: &str) -> DomainConnection {
+        DomainConnection {
+            id: ConnectionId(Uuid::from_u128(1)),
+            alias: "CORP".to_owned(),
+            endpoint: DirectoryEndpoint::Ldaps(LdapsSettings {
+                servers: vec!["ldaps://dc1.example".to_owned()],
+                base: DistinguishedName::parse("DC=example").unwrap(),
+                authorities: authorities.to_owned(),
+                bind_name: "svc".to_owned(),
+                bind_password: Sealed(Blob::from(Vec::new())),
+                push_sites: Vec::new(),
+                kind: Default::default(),
+                passwords_only: false,
+                protected_groups: Vec::new(),
+            }),
+            profile_attribute: "comment".to_owned(),
+            former_profile_attribute: None,
+        }
+    }
+
+    fn holding(authorities: &str) -> RealmConfig {
+        RealmConfig { connections: vec![connection(authorities)], ..RealmConfig::empty() }
+    }
+
+    /// What is stored when an administrator saves the authorities `next` over `present`.
+    fn saved(present: &str, next: &str) -> Result<String, Vec<ConfigProblem>> {
+        let change = ConfigChange::PutConnection(Box::new(connection(next)));
+        match holding(present).with_plain_authorities(change)? {
+            (ConfigChange::PutConnection(mut connection), had_key) => {
+                assert_eq!(had_key, holds_key(next));
+                Ok(of_connection(0, &mut connection).unwrap().1.clone())
+            }
+            other => panic!("{other:?}"),
+        }
+    }
+
+    #[test]
+    fn authorities_are_saved_as_plain_certificates_and_private_keys_never() {
+        let joined = WHOLE.replace('\n', "");
+        for next in [WHOLE, &joined, &format!("{KEY}{WHOLE}"), &format!("\u{feff}{WHOLE}")] {
+            assert_eq!(saved("", next).unwrap(), WHOLE);
+        }
+        let with_key = format!("{KEY}{WHOLE}");
+        assert_eq!(
+            saved(&with_key, &with_key).unwrap(),
+            WHOLE,
+            "what was saved before goes with the next change"
+        );
+        assert_eq!(holding(&with_key).without_private_keys(), holding(WHOLE));
+    }
+
+    #[test]
+    fn a_certificate_that_is_not_whole_is_refused_by_its_field_unless_it_was_there_before() {
+        let problems = saved(WHOLE, CUT_OFF).unwrap_err();
+        assert_eq!(problems[0].field, "connections[0].authorities");
+        assert!(problems[0].message.contains("line 1"), "{problems:?}");
+        assert_eq!(saved(CUT_OFF, CUT_OFF).unwrap(), CUT_OFF);
+        let whole = ConfigChange::Replace(Box::new(holding(CUT_OFF)));
+        assert!(holding(WHOLE).with_plain_authorities(whole.clone()).is_err());
+        assert_eq!(holding(CUT_OFF).with_plain_authorities(whole.clone()), Ok((whole, false)));
+    }
+}

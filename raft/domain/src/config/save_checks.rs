@@ -1,0 +1,437 @@
+//! Checks that apply only when an administrator saves: values that can never work. Values that are in force already
+//! pass, since a realm that was configured before these checks must stay editable.
+
+use super::{ConfigChange, ConfigProblem, DirectoryEndpoint, RealmConfig};
+use crate::config::connected_systems::SystemTarget;
+use crate::directory::{DistinguishedName, ServerEntry};
+use crate::policy::scope::{RoleScope, UserScope};
+use crate::policy::workflow::Activity;
+use crate::types::ids::ConnectionId;
+
+/// A group or a container that the configuration names.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NamedObject<'a> {
+    /// A path such as `policies[0].scope[0].denied_ous[0]`.
+    pub field: String,
+    /// The part of the configuration that names it, in words.
+    pub whose: String,
+    /// The connection in whose domain it is looked for.
+    pub connection: ConnectionId,
+    pub name: &'a DistinguishedName,
+    /// Whether its members count, and not the objects below it.
+    pub is_group: bool,
+}
+
+/// A value that can never work.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct UnusableValue {
+    value: String,
+    problem: ConfigProblem,
+}
+
+impl NamedObject<'_> {
+    fn misspelling(&self) -> Option<String> {
+        let is_unit = || self.name.as_str().trim_start().to_lowercase().starts_with("ou=");
+        match self.name.misspelling() {
+            Some(why) => Some(why.to_string()),
+            None if self.is_group && is_unit() => Some(
+                "this is an OU, not a group: enter it under OUs, or enter a group such as CN=Staff,..."
+                    .to_owned(),
+            ),
+            None => None,
+        }
+    }
+}
+
+impl RealmConfig {
+    /// Every group and container that it names, except the container of its mirror, which the realm creates
+    /// itself.
+    #[must_use]
+    pub fn named_objects(&self) -> Vec<NamedObject<'_>> {
+        let mut found = Vec::new();
+        for (index, policy) in self.policies.iter().enumerate() {
+            let at = format!("policies[{index}]");
+            let whose = format!("the policy {}", policy.name);
+            for (index, scope) in policy.scope.iter().enumerate() {
+                add_scope(&mut found, &format!("{at}.scope[{index}]"), &whose, scope);
+            }
+            let rules = &policy.enforcement;
+            let registration = rules.registration.as_ref();
+            let expiry = rules.password_expiry.as_ref();
+            let privileged = policy.methods.as_ref().and_then(|list| list.privileged.as_ref());
+            for (part, groups) in [
+                ("methods.privileged.groups", privileged.map(|privileged| &privileged.groups)),
+                ("safeguards.protected_groups", Some(&policy.safeguards.protected_groups)),
+                ("helpdesk.groups", Some(&policy.helpdesk.groups)),
+                ("helpdesk.denied", Some(&policy.helpdesk.denied)),
+                ("enforcement.registration.except", registration.map(|rule| &rule.except)),
+                ("enforcement.password_expiry.except", expiry.map(|rule| &rule.except)),
+            ] {
+                add_groups(&mut found, &format!("{at}.{part}"), &whose, groups.into_iter().flatten());
+            }
+            for (index, workflow) in policy.workflows.iter().enumerate() {
+                for (place, activity) in workflow.activities.iter().enumerate() {
+                    let Activity::AuthenticationMethods(methods) = activity else { continue };
+                    let at = format!("{at}.workflows[{index}].activities[{place}].privileged.groups");
+                    add_groups(
+                        &mut found,
+                        &at,
+                        &whose,
+                        methods.privileged.iter().flat_map(|one| &one.groups),
+                    );
+                }
+            }
+        }
+        for (index, group) in self.administrators.iter().enumerate() {
+            found.push(NamedObject {
+                field: format!("administrators[{index}].group"),
+                whose: "the Admin site".to_owned(),
+                connection: group.connection,
+                name: &group.group,
+                is_group: true,
+            });
+        }
+        add_groups(&mut found, "helpdesk", "the Helpdesk site", self.helpdesk.iter());
+        let emergency = self.general.factors.staff.emergency.iter();
+        add_groups(&mut found, "general.factors.staff.emergency", "the sign-in of staff", emergency);
+        for (index, issuer) in self.general.factors.issuers.iter().enumerate() {
+            found.extend(issuer.groups.iter().enumerate().map(|(place, claimed)| NamedObject {
+                field: format!("general.factors.issuers[{index}].groups[{place}].group"),
+                whose: format!("the identity provider {}", issuer.name),
+                connection: claimed.connection,
+                name: &claimed.group,
+                is_group: true,
+            }));
+        }
+        for (index, scope) in self.general.leavers.iter().enumerate() {
+            add_scope(&mut found, &format!("general.leavers[{index}]"), "people who have left", scope);
+        }
+        for (index, connection) in self.connections.iter().enumerate() {
+            let Some(ldaps) = connection.ldaps() else { continue };
+            found.extend(ldaps.protected_groups.iter().enumerate().map(|(position, name)| NamedObject {
+                field: format!("connections[{index}].protected_groups[{position}]"),
+                whose: "the list of protected groups".to_owned(),
+                connection: connection.id,
+                name,
+                is_group: true,
+            }));
+        }
+        if let Some(connection) = self.general.offline_domain() {
+            found.extend(self.general.offline.computers.iter().enumerate().map(|(index, name)| {
+                NamedObject {
+                    field: format!("general.offline.computers[{index}]"),
+                    whose: "offline reset".to_owned(),
+                    connection,
+                    name,
+                    is_group: true,
+                }
+            }));
+        }
+        for (index, system) in self.general.passwords.connected_systems.iter().enumerate() {
+            let SystemTarget::Ldap(ldap) = &system.target else { continue };
+            found.extend(ldap.excluded_groups.iter().enumerate().map(|(place, name)| NamedObject {
+                field: format!(
+                    "general.passwords.connected_systems[{index}].target.ldap.excluded_groups[{place}]"
+                ),
+                whose: format!("the connected system {}", system.name),
+                connection: ldap.connection,
+                name,
+                is_group: true,
+            }));
+        }
+        for (index, policy) in self.general.passwords.policies.iter().enumerate() {
+            for (place, scope) in policy.scope.iter().enumerate() {
+                for (part, names, is_group) in [("ous", &scope.ous, false), ("groups", &scope.groups, true)] {
+                    found.extend(names.iter().enumerate().map(|(number, name)| NamedObject {
+                        field: format!("general.passwords.policies[{index}].scope[{place}].{part}[{number}]"),
+                        whose: format!("the password policy {}", policy.name),
+                        connection: scope.connection,
+                        name,
+                        is_group,
+                    }));
+                }
+            }
+        }
+        found
+    }
+
+    /// Values that a change would add and that can never work. An invalid change has none: its other problems
+    /// come first.
+    #[must_use]
+    pub fn unusable_by(&self, change: &ConfigChange) -> Vec<ConfigProblem> {
+        let Ok(next) = self.with(change.clone()) else { return Vec::new() };
+        let present = self.unusable();
+        let is_there = |one: &UnusableValue| present.iter().any(|known| known.value == one.value);
+        next.unusable().into_iter().filter(|one| !is_there(one)).map(|one| one.problem).collect()
+    }
+
+    /// Values that can never work and are tolerated, since they were there before these checks.
+    #[must_use]
+    pub fn unusable_parts(&self) -> Vec<ConfigProblem> {
+        self.unusable().into_iter().map(|one| one.problem).collect()
+    }
+
+    fn unusable(&self) -> Vec<UnusableValue> {
+        let mut found = Vec::new();
+        let mut add = |field: String, value: &str, message: String| {
+            found.push(UnusableValue { value: value.to_owned(), problem: ConfigProblem { field, message } });
+        };
+        for (index, connection) in self.connections.iter().enumerate() {
+            let at = format!("connections[{index}]");
+            let earlier = self.connections.iter().take(index);
+            for other in earlier.filter(|other| passquorum_text::same(&other.alias, &connection.alias)) {
+                let pair = format!("{} {}", other.id.min(connection.id), other.id.max(connection.id));
+                let message =
+                    format!("users cannot tell this alias from {:?}; choose another one", other.alias);
+                add(format!("{at}.alias"), &pair, message);
+            }
+            let DirectoryEndpoint::Ldaps(ldaps) = &connection.endpoint else { continue };
+            if ldaps.base.misspelling().is_some() {
+                add(format!("{at}.base"), ldaps.base.as_str(), INVALID_BASE_MESSAGE.to_owned());
+            }
+            for (index, server) in ldaps.servers.iter().enumerate() {
+                if let Err(why) = ServerEntry::entered(server, &ldaps.base) {
+                    add(format!("{at}.servers[{index}]"), server, why.to_string());
+                }
+            }
+        }
+        for (field, time) in self.general.daily_times().filter(|(_, time)| !time.zone().is_known()) {
+            let zone = time.zone().to_string();
+            add(
+                format!("general.{field}"),
+                &zone,
+                format!("{zone} is not a time zone; use one such as Europe/Berlin"),
+            );
+        }
+        let factors = &self.general.factors;
+        let looks = &self.general.looks;
+        if let Some(domain) = factors.shared_passkey_domain().filter(|domain| !domain.contains('.')) {
+            let why = format!(
+                "browsers refuse {domain} as a passkey domain; put the sites into one domain, such as corp.{domain}"
+            );
+            add("general.factors.passkey_domain".to_owned(), &domain, why);
+        }
+        for (field, logo) in [("logo", &looks.logo), ("dark_logo", &looks.dark_logo)] {
+            if let Some((logo, why)) = logo.as_ref().and_then(|logo| Some((logo, logo.defect()?))) {
+                add(format!("general.looks.{field}"), logo.hash(), why.to_owned());
+            }
+        }
+        for object in self.named_objects() {
+            if let Some(why) = object.misspelling() {
+                add(object.field, object.name.as_str(), format!("{}: {why}", object.name));
+            }
+        }
+        found
+    }
+
+    /// About how many characters a profile takes in the directory, for users of a connection.
+    #[must_use]
+    pub fn profile_size(&self, connection: ConnectionId) -> u32 {
+        let serves = |scope: &UserScope| scope.connection == connection;
+        let policies = self.policies.iter().filter(|policy| policy.scope.iter().any(serves));
+        let answers =
+            policies.map(|policy| policy.qa.answers_to_register()).max().unwrap_or(DEFAULT_ANSWER_COUNT);
+        u32::try_from(answers)
+            .unwrap_or(u32::MAX)
+            .saturating_mul(CHARS_PER_ANSWER)
+            .saturating_add(PROFILE_OVERHEAD_CHARS)
+    }
+
+    /// Returns a warning for each profile attribute that is new in `next` and known to be too small.
+    #[must_use]
+    pub fn small_attributes(&self, next: &Self) -> Vec<String> {
+        let chosen = next.windows_domains().filter(|after| {
+            let before = self.connection(after.id);
+            before.is_none_or(|before| before.profile_attribute != after.profile_attribute)
+        });
+        let too_small = chosen.filter_map(|connection| {
+            let attribute = &connection.profile_attribute;
+            let room = room_in(attribute)?;
+            let needed = next.profile_size(connection.id);
+            (room < needed).then(|| {
+                format!(
+                    "{attribute} takes {room} characters in Active Directory, and a profile of {} needs about {needed}: nobody could \
+                     register. Choose another attribute, such as comment.",
+                    connection.alias
+                )
+            })
+        });
+        too_small.collect()
+    }
+}
+
+/// The message for an invalid search base.
+pub const INVALID_BASE_MESSAGE: &str = "use a distinguished name such as DC=corp,DC=example";
+
+/// The approximate characters per answer in a stored profile: salt, hash and question as JSON, sealed, in base64.
+const CHARS_PER_ANSWER: u32 = 480;
+const PROFILE_OVERHEAD_CHARS: u32 = 180;
+/// How many answers a new policy requires.
+const DEFAULT_ANSWER_COUNT: usize = 3;
+
+/// The sizes of attributes that administrators like to use for profiles (Active Directory's own schema and
+/// that of Exchange).
+fn room_in(attribute: &str) -> Option<u32> {
+    let attribute = attribute.to_lowercase();
+    if let Some(number) = attribute.strip_prefix("extensionattribute") {
+        return match number.parse() {
+            Ok(1_u8..=10) => Some(1024),
+            Ok(11..=15) => Some(2048),
+            _ => None,
+        };
+    }
+    match attribute.as_str() {
+        "info" | "description" | "admindescription" | "streetaddress" | "street" => Some(1024),
+        "displayname" | "employeetype" | "division" => Some(256),
+        "title" | "physicaldeliveryofficename" => Some(128),
+        "department" | "company" | "pager" | "ipphone" | "homephone" | "telephonenumber" => Some(64),
+        _ => None,
+    }
+}
+
+fn add_scope<'a>(found: &mut Vec<NamedObject<'a>>, at: &str, whose: &str, scope: &'a UserScope) {
+    for (part, names, is_group) in [
+        ("allowed_groups", &scope.allowed_groups, true),
+        ("allowed_ous", &scope.allowed_ous, false),
+        ("denied_groups", &scope.denied_groups, true),
+        ("denied_ous", &scope.denied_ous, false),
+    ] {
+        found.extend(names.iter().enumerate().map(|(index, name)| NamedObject {
+            field: format!("{at}.{part}[{index}]"),
+            whose: whose.to_owned(),
+            connection: scope.connection,
+            name,
+            is_group,
+        }));
+    }
+}
+
+fn add_groups<'a>(
+    found: &mut Vec<NamedObject<'a>>,
+    at: &str,
+    whose: &str,
+    groups: impl Iterator<Item = &'a RoleScope>,
+) {
+    found.extend(groups.enumerate().map(|(index, scope)| NamedObject {
+        field: format!("{at}[{index}].group"),
+        whose: whose.to_owned(),
+        connection: scope.connection,
+        name: &scope.group,
+        is_group: true,
+    }));
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::config::{DomainConnection, GeneralSettings, LdapsSettings};
+    use crate::types::blob::Blob;
+    use crate::types::sealed::Sealed;
+    use uuid::Uuid;
+
+    const ID: ConnectionId = ConnectionId(Uuid::from_u128(1));
+
+    fn dn(text: &str) -> DistinguishedName {
+        DistinguishedName::parse(text).unwrap()
+    }
+
+    fn connection(server: &str, base: &str, attribute: &str) -> ConfigChange {
+        ConfigChange::PutConnection(Box::new(DomainConnection {
+            id: ID,
+            alias: "CORP".to_owned(),
+            endpoint: DirectoryEndpoint::Ldaps(LdapsSettings {
+                servers: vec![server.to_owned()],
+                base: dn(base),
+                authorities: "-----BEGIN CERTIFICATE-----".to_owned(),
+                bind_name: "svc".to_owned(),
+                bind_password: Sealed(Blob::from(Vec::new())),
+                push_sites: Vec::new(),
+                kind: Default::default(),
+                passwords_only: false,
+                protected_groups: Vec::new(),
+            }),
+            profile_attribute: attribute.to_owned(),
+            former_profile_attribute: None,
+        }))
+    }
+
+    fn fields(problems: &[ConfigProblem]) -> Vec<&str> {
+        problems.iter().map(|problem| problem.field.as_str()).collect()
+    }
+
+    #[test]
+    fn a_zone_a_passkey_domain_and_a_logo_that_cannot_work_are_refused() {
+        let refused = |edit: &dyn Fn(&mut GeneralSettings)| {
+            let mut general = RealmConfig::empty().general;
+            edit(&mut general);
+            fields(&RealmConfig::empty().unusable_by(&ConfigChange::SetGeneral(general))).concat()
+        };
+        let zone = |time: &str| refused(&|general| general.daily_tasks = time.parse().unwrap());
+        assert_eq!([zone("07:00 europe/berlin"), zone("07:00 Europe/Berln")], ["", "general.daily_tasks"]);
+        let domain = |name: &str| {
+            let factors = serde_json::json!({ "sites": ["https://pw.corp.example"], "passkey_domain": name });
+            refused(&|general| general.factors = serde_json::from_value(factors.clone()).unwrap())
+        };
+        assert_eq!([domain("corp.example"), domain("example")], ["", "general.factors.passkey_domain"]);
+        let logo = |bytes: &[u8]| refused(&|general| general.looks.logo = Some(bytes.to_vec().into()));
+        assert_eq!(logo(b"<!-- <a> --><svg xmlns='http://www.w3.org/2000/svg'/>"), "");
+        for broken in
+            [b"<svg></svg>".as_slice(), b"<svg xmlns='http://www.w3.org/2000/svg'><g>", b"\xff\xd8\xff\x00"]
+        {
+            assert_eq!(logo(broken), "general.looks.logo");
+        }
+    }
+
+    #[test]
+    fn what_can_never_serve_is_refused_when_it_is_new_and_stays_where_it_is_stored() {
+        let empty = RealmConfig::empty();
+        let good = connection("ldaps://dc1", "DC=corp,DC=example", "comment");
+        assert_eq!(empty.unusable_by(&good), Vec::new());
+        let port = connection("ldaps://dc1:3269", "DC=corp,DC=example", "comment");
+        assert_eq!(fields(&empty.unusable_by(&port)), ["connections[0].servers[0]"]);
+        let base = connection("ldaps://dc1", "LDAP://DC=corp", "comment");
+        let problems = empty.unusable_by(&base);
+        assert_eq!(fields(&problems), ["connections[0].base"]);
+        assert_eq!(problems[0].message, "use a distinguished name such as DC=corp,DC=example");
+
+        let stored = empty.with(port).unwrap();
+        let other_attribute = connection("ldaps://dc1:3269", "DC=corp,DC=example", "info");
+        assert_eq!(stored.unusable_by(&other_attribute), Vec::new());
+        assert_eq!(fields(&stored.unusable_parts()), ["connections[0].servers[0]"]);
+    }
+
+    #[test]
+    fn every_place_that_names_a_group_or_an_ou_is_judged() {
+        let mut config = RealmConfig::empty();
+        let role = |group: &str| RoleScope { connection: ID, group: dn(group) };
+        config.administrators = vec![role("LDAP://CN=Admins,DC=x").into()];
+        config.helpdesk = vec![role("CN=Desk,DC=x"), role("CN=Desk,DC=x CN=Other,DC=x")];
+        config.general.leavers = vec![UserScope {
+            allowed_groups: vec![dn("OU=Left,DC=x")],
+            allowed_ous: vec![dn("OU=Left,DC=x")],
+            denied_ous: vec![dn("OU=A,DC=x;OU=B,DC=x")],
+            ..UserScope::of(ID)
+        }];
+        let expected = [
+            "administrators[0].group",
+            "helpdesk[1].group",
+            "general.leavers[0].allowed_groups[0]",
+            "general.leavers[0].denied_ous[0]",
+        ];
+        assert_eq!(fields(&config.unusable_parts()), expected);
+    }
+
+    #[test]
+    fn an_attribute_that_no_profile_fits_into_is_named_when_it_is_chosen() {
+        let empty = RealmConfig::empty();
+        let with = |attribute| empty.with(connection("ldaps://dc1", "DC=corp", attribute)).unwrap();
+        for attribute in ["info", "extensionAttribute1", "Description", "department"] {
+            let next = with(attribute);
+            assert!(empty.small_attributes(&next)[0].contains(attribute), "{attribute}");
+            assert_eq!(next.small_attributes(&next), Vec::<String>::new(), "it is stored already");
+        }
+        for attribute in ["comment", "extensionAttribute15", "carLicense", "myOwn"] {
+            assert_eq!(empty.small_attributes(&with(attribute)), Vec::<String>::new(), "{attribute}");
+        }
+    }
+}

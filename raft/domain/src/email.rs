@@ -1,0 +1,21 @@
+//! Mail that the realm sends: its settings, the outbox in the log, and the texts.
+//!
+//! Invariants: the log has the recipient and the text of a mail only sealed. A mail is closed once, and the state
+//! has dropped its text by then. No name or text that is put into a mail can add a header line. Nothing here sends.
+
+mod address;
+mod outbox;
+mod settings;
+mod template;
+mod texts;
+
+pub use address::{EmailAddress, ParseEmailAddressError};
+pub use outbox::{
+    DeliveryAttempts, EmailClaim, EmailDeliveryError, EmailMessage, EmailResult, EmailState, OutboxCount,
+    QueuedEmail,
+};
+pub use settings::{
+    EmailSettings, EmailText, NoticeRecipients, OauthClient, SmtpLogin, SmtpSecurity, SmtpServer,
+};
+pub use template::{EmailParameter, EmailParameters, EmailTemplate, EmailTemplateError, check, escaped};
+pub use texts::RenderedEmail;

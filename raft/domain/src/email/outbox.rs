@@ -1,0 +1,290 @@
+//! The outbox: mails that wait in the log until the leader sends them.
+//!
+//! A mail is queued sealed and closed once. In between, the leader claims it for each attempt. The claim is
+//! committed before the server is contacted, and no other node tries before it ends. So a mail is sent twice only
+//! when the node that sent it did not learn that the server accepted it, or could not commit that before its claim
+//! ended. All copies have the same `Message-ID`.
+
+use super::address::EmailAddress;
+use crate::types::document;
+use crate::types::ids::{EmailId, KeyedHash};
+use crate::types::language::Language;
+use crate::types::sealed::Sealed;
+use crate::types::time::{Span, Timestamp};
+use serde::{Deserialize, Serialize};
+
+/// The text and the recipient of a mail. Both are sealed under [`crate::types::sealed::KeyPurpose::Mail`] with
+/// the mail's id before the mail is proposed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EmailMessage {
+    pub to: EmailAddress,
+    /// Its `Message-ID`, without the angle brackets: the same at each attempt.
+    pub message_id: String,
+    pub written_at: Timestamp,
+    pub language: Language,
+    pub subject: String,
+    /// The body as plain text.
+    pub text: String,
+    /// The body as HTML.
+    pub html: String,
+}
+
+/// A mail in the outbox.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct QueuedEmail {
+    pub id: EmailId,
+    /// The user whom it is about.
+    pub subject: Option<KeyedHash>,
+    pub queued_at: Timestamp,
+    /// After this it is not sent any more.
+    pub not_after: Timestamp,
+    /// How often it was tried.
+    pub attempts: u32,
+    pub state: EmailState,
+    /// The results of the delivery attempts, from feature level 7 on.
+    #[serde(default, with = "document::only", skip_serializing_if = "DeliveryAttempts::is_none")]
+    pub tries: DeliveryAttempts,
+}
+
+/// The results of the attempts to deliver a waiting mail.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct DeliveryAttempts {
+    /// Attempts since the last one with a known result: each was claimed, and no node reported its result.
+    #[serde(default)]
+    pub unfinished: u32,
+    /// Why the last finished attempt failed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub trouble: Option<EmailDeliveryError>,
+}
+
+impl DeliveryAttempts {
+    /// After this many attempts without a result the mail is set aside, since it may be crashing the sending node.
+    pub const MAX_UNFINISHED: u32 = 2;
+
+    pub(crate) fn is_none(&self) -> bool {
+        *self == Self::default()
+    }
+}
+
+/// Why no server accepted a mail. The server's words are not kept, since they may name users.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(rename_all = "kebab-case")]
+pub enum EmailDeliveryError {
+    /// No connection.
+    #[error("no mail server can be reached")]
+    Unreachable,
+    /// No TLS.
+    #[error("the mail server's certificate is not trusted, or it does not offer TLS")]
+    Untrusted,
+    /// No answer in time.
+    #[error("the mail server did not respond in time")]
+    #[serde(rename = "silent")]
+    Timeout,
+    /// The server closed the connection or does not speak SMTP.
+    #[error("the mail server closed the connection, or is not an SMTP server")]
+    Broken,
+    /// The server may accept the mail later.
+    #[error("the mail server deferred it with {0}")]
+    #[serde(rename = "put-off")]
+    Deferred(u16),
+    /// The server refuses this node or its mail, not the recipient.
+    #[error(
+        "the mail server does not relay this email for the leader ({0}); allow every node's address there"
+    )]
+    Relay(u16),
+    /// The server received the whole mail but never replied.
+    #[error("the mail server received the email but did not respond, so it may have been delivered")]
+    Unanswered,
+    /// No server was contacted.
+    #[error("another node has become the leader and will send the email")]
+    Handover,
+    /// The account's password cannot be unsealed, or the server refuses the account.
+    #[error("the account at the mail server cannot be used; enter its password again")]
+    Account,
+    /// The account's OAuth client gets no token.
+    #[error("no token was issued for the mail account; check its token URL, client ID and secret")]
+    NoToken,
+    /// The mail cannot be unsealed, or SMTP cannot carry it.
+    #[error("the leader cannot read or compose the email")]
+    Unsendable,
+}
+
+/// The state of a mail.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EmailState {
+    /// It waits to be sent.
+    Waiting {
+        /// The sealed [`EmailMessage`].
+        content: Sealed,
+        /// The claim of the current or latest attempt.
+        claim: Option<EmailClaim>,
+    },
+    /// Nothing more happens to it, and its text was removed.
+    Closed { result: EmailResult, at: Timestamp },
+}
+
+/// The right to send one mail.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct EmailClaim {
+    /// The term of the leader that has it.
+    pub term: u64,
+    /// When the claim ends. No other node tries before then, so this also delays the next attempt.
+    pub until: Timestamp,
+}
+
+/// How a mail ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum EmailResult {
+    /// A server accepted the mail.
+    Sent,
+    /// A server refused it for good, with this code. The server's words may name users, so they are not kept.
+    Refused {
+        /// The SMTP code.
+        code: u16,
+    },
+    /// No server accepted the mail in time.
+    Expired,
+}
+
+/// How full the outbox is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+pub struct OutboxCount {
+    /// Mails that wait.
+    pub waiting: usize,
+    /// The total size of the waiting mails.
+    pub bytes: usize,
+    /// Mails that are closed and not yet forgotten.
+    pub closed: usize,
+}
+
+impl QueuedEmail {
+    /// After this time a notice is no longer sent.
+    pub const NOTICE_LIFETIME: Span = Span::hours(24);
+    /// The maximum number of waiting mails.
+    pub const MAX_WAITING: usize = 2_000;
+    /// The maximum total size of the waiting mails.
+    pub const MAX_TOTAL_BYTES: usize = 16 * 1024 * 1024;
+    /// The maximum size of one mail, in bytes.
+    pub const MAX_CONTENT_BYTES: usize = 32 * 1024;
+    /// The maximum number of closed mails that the state remembers.
+    pub const MAX_CLOSED: usize = 1_000;
+    /// How long the state remembers a closed mail.
+    pub const CLOSED_RETENTION: Span = Span::hours(24);
+    /// The longest that a mail may wait.
+    pub const MAX_LIFETIME: Span = Span::hours(24 * 7);
+    /// The time limit of one attempt across all servers. Also the first retry delay.
+    pub const ATTEMPT_TIMEOUT: Span = Span::minutes(1);
+    /// The minimum extension of a claim.
+    const MIN_CLAIM_EXTENSION: Span = Span::minutes(5);
+    /// The maximum retry delay.
+    pub const MAX_RETRY_DELAY: Span = Span::minutes(30);
+
+    /// Whether it waits, no node is sending it now, and it is not set aside.
+    #[must_use]
+    pub fn is_due(&self, at: Timestamp) -> bool {
+        at < self.not_after && self.is_free(at) && self.tries.unfinished < DeliveryAttempts::MAX_UNFINISHED
+    }
+
+    /// Whether it waits and no node may try it, since too many attempts had no result.
+    #[must_use]
+    pub fn is_set_aside(&self, at: Timestamp) -> bool {
+        self.is_free(at) && self.tries.unfinished >= DeliveryAttempts::MAX_UNFINISHED
+    }
+
+    /// Whether an attempt had no result: the mail may have crashed the node that made it.
+    #[must_use]
+    pub fn is_doubtful(&self) -> bool {
+        self.tries.unfinished > 0
+    }
+
+    /// Whether `longer` extends the claim of the leader that is sending the mail. A duplicate claim by that leader
+    /// would end at about the same time as the first, so it does not count.
+    pub(crate) fn is_prolonged_by(&self, longer: EmailClaim, at: Timestamp) -> bool {
+        let held = |claim: &EmailClaim| {
+            let is_much_later = longer.until >= claim.until.plus(Self::MIN_CLAIM_EXTENSION);
+            claim.term == longer.term && at < claim.until && is_much_later
+        };
+        self.is_doubtful()
+            && matches!(&self.state, EmailState::Waiting { claim: Some(claim), .. } if held(claim))
+    }
+
+    /// Cuts a prolonged claim down to the usual pause, since its attempt is over. Any other claim stays: a report can
+    /// arrive late, when the next attempt is under way.
+    pub(crate) fn shorten(&mut self, prolonged: EmailClaim, at: Timestamp) {
+        let pause = Self::pause_after(self.attempts.saturating_sub(1));
+        if let EmailState::Waiting { claim: Some(claim), .. } = &mut self.state
+            && *claim == prolonged
+        {
+            claim.until = claim.until.min(at.plus(pause));
+        }
+    }
+
+    fn is_free(&self, at: Timestamp) -> bool {
+        matches!(&self.state, EmailState::Waiting { claim, .. } if claim.is_none_or(|claim| at >= claim.until))
+    }
+
+    /// Whether it has expired. A mail that is being sent expires only after that attempt has ended.
+    pub(crate) fn is_overdue(&self, at: Timestamp) -> bool {
+        at >= self.not_after && self.is_free(at)
+    }
+
+    pub(crate) fn is_past(&self, at: Timestamp) -> bool {
+        self.closed_at().is_some_and(|closed| at.since(closed) > Self::CLOSED_RETENTION)
+    }
+
+    pub(crate) fn closed_at(&self) -> Option<Timestamp> {
+        match &self.state {
+            EmailState::Closed { at, .. } => Some(*at),
+            EmailState::Waiting { .. } => None,
+        }
+    }
+
+    /// The sealed content, while it waits.
+    #[must_use]
+    pub fn content(&self) -> Option<&Sealed> {
+        match &self.state {
+            EmailState::Waiting { content, .. } => Some(content),
+            EmailState::Closed { .. } => None,
+        }
+    }
+
+    /// The length of the next claim. It starts at [`Self::ATTEMPT_TIMEOUT`] and doubles with each attempt, up to
+    /// [`Self::MAX_RETRY_DELAY`].
+    #[must_use]
+    pub fn next_pause(&self) -> Span {
+        Self::pause_after(self.attempts)
+    }
+
+    fn pause_after(earlier_attempts: u32) -> Span {
+        let doubled =
+            Self::ATTEMPT_TIMEOUT.0.saturating_mul(1_u64.checked_shl(earlier_attempts).unwrap_or(u64::MAX));
+        Span(doubled.min(Self::MAX_RETRY_DELAY.0))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn pauses_double_up_to_the_longest() {
+        let mut mail = QueuedEmail {
+            id: EmailId(uuid::Uuid::nil()),
+            subject: None,
+            queued_at: Timestamp(0),
+            not_after: Timestamp(0),
+            attempts: 0,
+            state: EmailState::Closed { result: EmailResult::Expired, at: Timestamp(0) },
+            tries: DeliveryAttempts::default(),
+        };
+        let pauses: Vec<u64> = [0, 1, 2, 5, 6, 63, 64, u32::MAX]
+            .into_iter()
+            .map(|attempts| {
+                mail.attempts = attempts;
+                mail.next_pause().0 / 1000
+            })
+            .collect();
+        assert_eq!(pauses, [60, 120, 240, 1800, 1800, 1800, 1800, 1800]);
+    }
+}

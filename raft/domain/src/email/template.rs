@@ -1,0 +1,331 @@
+//! The kinds of mail, the parameters of each, and how a text with parameters becomes a mail.
+//!
+//! Invariants: a value is inserted once and literally, so one that looks like a parameter is not expanded. No value
+//! has a line break. In HTML everything that is not our own markup is escaped.
+
+use crate::types::feature_level::FeatureLevel;
+use crate::types::time::Timestamp;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+
+macro_rules! named {
+    ($(#[$doc:meta])* $name:ident { $($(#[$of:meta])* $variant:ident = $text:literal,)* }) => {
+        $(#[$doc])*
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+        pub enum $name {
+            $($(#[$of])* #[serde(rename = $text)] $variant,)*
+        }
+
+        impl $name {
+            /// All of them.
+            pub const ALL: &'static [Self] = &[$(Self::$variant),*];
+
+            /// The name in configurations and texts.
+            #[must_use]
+            pub fn name(self) -> &'static str {
+                match self { $(Self::$variant => $text),* }
+            }
+        }
+    };
+}
+
+named! {
+    /// One of the mails that the realm sends.
+    EmailTemplate {
+        /// To a user whose password was reset.
+        PasswordReset = "password-reset",
+        /// Password changed (to the user).
+        PasswordChanged = "password-changed",
+        /// Account unlocked (to the user).
+        AccountUnlocked = "account-unlocked",
+        /// Registration completed (to the user).
+        Registered = "registered",
+        /// Security questions changed (to the user).
+        ProfileChanged = "profile-changed",
+        /// To a user for whom a custom task was completed.
+        TaskDone = "task-done",
+        /// Task failed (to the user).
+        TaskFailed = "task-failed",
+        /// To a user whose lock the helpdesk removed.
+        LockLifted = "lock-lifted",
+        /// Password reset by the helpdesk (to the user).
+        HelpdeskReset = "helpdesk-reset",
+        /// Account unlocked by the helpdesk (to the user).
+        HelpdeskUnlocked = "helpdesk-unlocked",
+        /// Account enabled by the helpdesk (to the user).
+        HelpdeskEnabled = "helpdesk-enabled",
+        /// To a user whom the helpdesk requires to change the password.
+        MustChangePassword = "must-change-password",
+        /// To a user whom the helpdesk requires to choose new security questions.
+        MustUpdateProfile = "must-update-profile",
+        /// To a user whom the helpdesk gave a passcode.
+        PasscodeAssigned = "passcode-assigned",
+        /// Verification code (to the user).
+        OneTimeCode = "one-time-code",
+        /// To administrators: a user's task was done.
+        AdministratorDone = "administrator-done",
+        /// Task failed (to administrators).
+        AdministratorFailed = "administrator-failed",
+        /// To the administrator who tests the mail servers.
+        Test = "test",
+        /// To a user who is invited to register.
+        RegistrationInvitation = "registration-invitation",
+        /// Reminder to register (to the user).
+        RegistrationReminder = "registration-reminder",
+        /// To a user whose security questions no longer satisfy the policy.
+        UpdateInvitation = "update-invitation",
+        /// To a user who has still not changed them.
+        UpdateReminder = "update-reminder",
+        /// Password expires soon (to the user).
+        PasswordExpiry = "password-expiry",
+        /// To an address that a user wants to register.
+        AddressCode = "address-code",
+        /// To a user whose private mail address was registered, changed or removed.
+        PrivateAddressChanged = "private-address-changed",
+        /// To a user for whom a credential was registered.
+        MethodAdded = "method-added",
+        /// To a user one of whose credentials was removed.
+        MethodRemoved = "method-removed",
+        /// First password link (to a new employee).
+        FirstPassword = "first-password",
+    }
+}
+
+named! {
+    /// What is put into a text.
+    EmailParameter {
+        /// The user's display name.
+        UserName = "user_name",
+        /// The user's account.
+        Account = "account",
+        /// The name of the task.
+        Task = "task",
+        /// When it was, on the realm's clock.
+        Time = "time",
+        /// The organisation.
+        Organisation = "organisation",
+        /// The address of the site.
+        Site = "site",
+        /// Why it failed.
+        Reason = "reason",
+        /// The code.
+        Code = "code",
+        /// When the password or the link expires, on the realm's clock.
+        Expires = "expires",
+        /// The kind of a credential.
+        Method = "method",
+        /// The link for a first password.
+        Link = "link",
+        /// When the link begins to work, on the realm's clock.
+        ValidFrom = "valid_from",
+    }
+}
+
+impl EmailTemplate {
+    /// The parameters that its text may have.
+    #[must_use]
+    pub fn parameters(self) -> &'static [EmailParameter] {
+        use EmailParameter::{
+            Account, Code, Expires, Method, Organisation, Reason, Site, Task, Time, UserName,
+        };
+        match self {
+            Self::PasswordReset
+            | Self::PasswordChanged
+            | Self::AccountUnlocked
+            | Self::Registered
+            | Self::ProfileChanged
+            | Self::TaskDone
+            | Self::LockLifted
+            | Self::HelpdeskReset
+            | Self::HelpdeskUnlocked
+            | Self::HelpdeskEnabled
+            | Self::MustChangePassword
+            | Self::MustUpdateProfile
+            | Self::PasscodeAssigned
+            | Self::PrivateAddressChanged
+            | Self::AdministratorDone => &[UserName, Account, Task, Time, Organisation, Site],
+            Self::TaskFailed | Self::AdministratorFailed => {
+                &[UserName, Account, Task, Time, Organisation, Site, Reason]
+            }
+            Self::OneTimeCode => &[UserName, Account, Task, Time, Organisation, Site, Code],
+            // The address may belong to anybody by mistake, so this mail names no user.
+            Self::AddressCode => &[Task, Time, Organisation, Site, Code],
+            Self::Test => &[Time, Organisation, Site],
+            Self::RegistrationInvitation
+            | Self::RegistrationReminder
+            | Self::UpdateInvitation
+            | Self::UpdateReminder => &[UserName, Account, Organisation, Site],
+            Self::PasswordExpiry => &[UserName, Account, Organisation, Site, Expires],
+            Self::MethodAdded | Self::MethodRemoved => &[UserName, Account, Time, Organisation, Site, Method],
+            Self::FirstPassword => {
+                &[UserName, Account, Organisation, EmailParameter::Link, EmailParameter::ValidFrom, Expires]
+            }
+        }
+    }
+
+    /// The lowest feature level that knows it.
+    pub(super) fn needs(self) -> FeatureLevel {
+        match self {
+            Self::MethodAdded | Self::MethodRemoved => FeatureLevel::SEVENTH,
+            Self::FirstPassword => FeatureLevel::EIGHTH,
+            _ => FeatureLevel::START,
+        }
+    }
+}
+
+/// The values for a text. A missing one is empty.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct EmailParameters(BTreeMap<EmailParameter, String>, Vec<(EmailParameter, Timestamp)>);
+
+/// The most characters of a value.
+const MAX_VALUE_LEN: usize = 200;
+
+impl EmailParameters {
+    /// Adds a value. It becomes one line without control characters, and is cut if it is very long.
+    #[must_use]
+    pub fn with(mut self, parameter: EmailParameter, value: &str) -> Self {
+        let max = if parameter == EmailParameter::Link { usize::MAX } else { MAX_VALUE_LEN };
+        let plain = value.chars().take(max).map(|c| if breaks_lines(c) { ' ' } else { c });
+        self.0.insert(parameter, plain.collect());
+        self
+    }
+
+    /// Adds an instant. It has no value before [`Self::with_times_as`], since it is written in the language of the mail.
+    #[must_use]
+    pub fn with_time(mut self, parameter: EmailParameter, at: Timestamp) -> Self {
+        self.1.push((parameter, at));
+        self
+    }
+
+    #[must_use]
+    pub fn with_times_as(&self, written: impl Fn(Timestamp) -> String) -> Self {
+        self.1.iter().fold(self.clone(), |values, (parameter, at)| values.with(*parameter, &written(*at)))
+    }
+
+    /// An example value for each parameter, for previews.
+    #[must_use]
+    pub fn examples(organisation: &str, site: &str) -> Self {
+        Self::default()
+            .with(EmailParameter::UserName, "Alice Example")
+            .with(EmailParameter::Account, "alice")
+            .with(EmailParameter::Task, "Forgot My Password")
+            .with_time(EmailParameter::Time, Timestamp(1_795_647_600_000))
+            .with(EmailParameter::Organisation, organisation)
+            .with(EmailParameter::Site, site)
+            .with(EmailParameter::Reason, "PQ-DIRECTORY-REFUSED")
+            .with(EmailParameter::Code, "123456")
+            .with_time(EmailParameter::Expires, Timestamp(1_796_202_000_000))
+            .with(EmailParameter::Method, "Authenticator app")
+            .with(EmailParameter::Link, &format!("{site}/self-service/first-password?code=example"))
+            .with_time(EmailParameter::ValidFrom, Timestamp(1_795_996_800_000))
+    }
+}
+
+fn breaks_lines(c: char) -> bool {
+    c.is_control() || matches!(c, '\u{2028}' | '\u{2029}')
+}
+
+/// What is wrong with a text.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum EmailTemplateError {
+    /// A parameter that is unknown, or not available in this mail.
+    #[error("there is no {{{found}}} in this mail; it has {known}")]
+    Unknown {
+        /// The parameter in the text.
+        found: String,
+        /// The parameters that this mail allows.
+        known: String,
+    },
+    /// An unmatched brace.
+    #[error("a brace has no other half; parameters stand in braces, such as {{time}}")]
+    LoneBrace,
+}
+
+/// Checks that a text has only parameters that its mail knows.
+///
+/// # Errors
+/// The first thing that is wrong.
+pub fn check(template: EmailTemplate, text: &str) -> Result<(), EmailTemplateError> {
+    each_part(text, |part| match part {
+        TemplatePart::Parameter(name) if !template.parameters().iter().any(|known| known.name() == name) => {
+            let known: Vec<_> =
+                template.parameters().iter().map(|known| format!("{{{}}}", known.name())).collect();
+            Err(EmailTemplateError::Unknown {
+                found: name.chars().take(40).collect(),
+                known: known.join(", "),
+            })
+        }
+        TemplatePart::Text(text) if text.contains(['{', '}']) => Err(EmailTemplateError::LoneBrace),
+        TemplatePart::Parameter(_) | TemplatePart::Text(_) => Ok(()),
+    })
+}
+
+enum TemplatePart<'a> {
+    Text(&'a str),
+    Parameter(&'a str),
+}
+
+fn each_part<'a, E>(text: &'a str, mut take: impl FnMut(TemplatePart<'a>) -> Result<(), E>) -> Result<(), E> {
+    let mut rest = text;
+    while let Some((before, inner)) = rest.split_once('{') {
+        let Some((name, after)) = inner.split_once('}') else { break };
+        take(TemplatePart::Text(before))?;
+        take(TemplatePart::Parameter(name))?;
+        rest = after;
+    }
+    take(TemplatePart::Text(rest))
+}
+
+/// Replaces the parameters in a text with their values.
+pub(super) fn filled(text: &str, values: &EmailParameters) -> String {
+    let mut out = String::with_capacity(text.len());
+    let done = each_part::<std::convert::Infallible>(text, |part| {
+        match part {
+            TemplatePart::Text(text) => out.push_str(text),
+            TemplatePart::Parameter(name) => {
+                let value = values.0.iter().find(|(parameter, _)| parameter.name() == name);
+                out.push_str(value.map_or("", |(_, value)| value));
+            }
+        }
+        Ok(())
+    });
+    match done {
+        Ok(()) => out,
+    }
+}
+
+/// A text as one line.
+pub(super) fn one_line(text: &str) -> String {
+    text.chars().map(|c| if breaks_lines(c) { ' ' } else { c }).collect()
+}
+
+/// A text as HTML: its paragraphs and lines, everything else escaped.
+pub(super) fn as_html(language: &str, text: &str) -> String {
+    // With `dir="auto"`, each paragraph takes its direction from its own text.
+    let mut html = format!("<!DOCTYPE html>\n<html lang=\"{}\"><body>\n", escaped(language));
+    for paragraph in text.split("\n\n").map(str::trim).filter(|paragraph| !paragraph.is_empty()) {
+        let lines: Vec<_> = paragraph.lines().map(escaped).collect();
+        // Writing to a string does not fail.
+        let _ = writeln!(html, "<p dir=\"auto\">{}</p>", lines.join("<br>\n"));
+    }
+    html.push_str("</body></html>\n");
+    html
+}
+
+/// A text that is safe in HTML, also in an attribute.
+#[must_use]
+pub fn escaped(text: &str) -> String {
+    let mut out = String::with_capacity(text.len());
+    for c in text.chars() {
+        match c {
+            '&' => out.push_str("&amp;"),
+            '<' => out.push_str("&lt;"),
+            '>' => out.push_str("&gt;"),
+            '"' => out.push_str("&quot;"),
+            '\'' => out.push_str("&#39;"),
+            c => out.push(c),
+        }
+    }
+    out
+}

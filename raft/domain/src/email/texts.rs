@@ -1,0 +1,69 @@
+//! Fills in the text of a mail.
+
+use super::template::{EmailParameters, as_html, filled, one_line};
+use crate::types::language::Language;
+
+/// A rendered mail.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RenderedEmail {
+    pub language: Language,
+    /// The subject: one line.
+    pub subject: String,
+    pub text: String,
+    /// The text as HTML.
+    pub html: String,
+}
+
+impl RenderedEmail {
+    #[must_use]
+    pub fn new(language: Language, subject: &str, body: &str, values: &EmailParameters) -> Self {
+        let text = filled(&body.replace("\r\n", "\n"), values);
+        Self {
+            subject: one_line(&filled(subject, values)).trim().to_owned(),
+            html: as_html(language.as_str(), &text),
+            text,
+            language,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::email::{EmailParameter, EmailTemplate, check};
+    use proptest::prelude::*;
+
+    #[test]
+    fn a_text_with_an_unknown_parameter_is_refused() {
+        let told = |text| check(EmailTemplate::Test, text).map_err(|problem| problem.to_string());
+        assert_eq!(told("{time} {site}"), Ok(()));
+        assert!(told("{code}").unwrap_err().starts_with("there is no {code} in this mail; it has {time}"));
+        assert!(told("{user_nam").unwrap_err().starts_with("a brace"));
+        assert!(told("}").unwrap_err().starts_with("a brace"));
+        assert!(told("{}").unwrap_err().starts_with("there is no {}"));
+        assert!(told("{{time}}").unwrap_err().starts_with("there is no {{time}"));
+    }
+
+    proptest! {
+        #[test]
+        fn a_value_adds_no_line_no_markup_and_no_other_value(value in any::<String>()) {
+            let values = EmailParameters::default()
+                .with(EmailParameter::Code, "SECRET")
+                .with(EmailParameter::UserName, &format!("{value}\r\nBcc: x@y.z\u{2028}{{code}}<b>"));
+            let mail = RenderedEmail::new(Language::english(), "for {user_name}", "<{user_name}>\n", &values);
+            prop_assert!(!mail.subject.chars().any(char::is_control));
+            prop_assert_eq!(mail.text.lines().count(), 1);
+            prop_assert!(!mail.text.contains("SECRET"));
+            prop_assert_eq!(mail.html.matches('<').count(), 7, "{}", mail.html);
+            prop_assert!(mail.html.len() < 4096);
+        }
+
+        #[test]
+        fn what_passes_the_check_has_no_brace_left(text in "[a{}e_mit]{0,20}") {
+            if check(EmailTemplate::Test, &text).is_ok() {
+                let filled = filled(&text, &EmailParameters::default());
+                prop_assert!(!filled.contains(['{', '}']), "{}", filled);
+            }
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! Reports a node's new address after it was changed in its settings, until the registry has it.
+//!
+//! The leader cannot reach the node at the old address, so the node sends the report to each voter in turn. A realm
+//! with a single voter has no other voter to report to. A node in the perimeter opens no connections, so an operator
+//! has to change its address.
+
+use crate::member::Member;
+use crate::replication::peer::PeerError;
+use crate::transport::request::PeerRequestKind;
+use crate::wire::{AddressAnnouncement, MembershipChange, MembershipResponse};
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::address::HostPort;
+use passquorum_domain::types::ids::NodeId;
+use std::sync::Weak;
+use std::time::Duration;
+use tokio::time::sleep;
+
+/// How often the registry is compared with the settings.
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// The time limit for a voter to record the address. Then the next voter is tried.
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// Reports `address` whenever the registry has a different one for this node, as long as the member lives.
+pub(crate) async fn run(member: Weak<Member>, address: HostPort) {
+    loop {
+        sleep(POLL_INTERVAL).await;
+        let Some(member) = member.upgrade() else { return };
+        let moved = member.state().instance(member.node).is_some_and(|own| {
+            own.is_active() && own.role != NodeRole::DmzLearner && own.cluster_address != address.as_str()
+        });
+        if moved {
+            member.announce(&address).await;
+        }
+    }
+}
+
+impl Member {
+    async fn announce(&self, address: &HostPort) {
+        let others: Vec<_> = self.voters().into_iter().filter(|voter| *voter != self.node.0).collect();
+        if others.is_empty() && self.leads() {
+            let node = self.node;
+            let change = MembershipChange::Move { node, to: address.clone(), actor: Actor::Realm };
+            return told(&Ok(self.change_here(change).await));
+        }
+        for voter in others.into_iter().map(NodeId) {
+            let Some(at) = self.address_of(voter) else { continue };
+            let announcement = AddressAnnouncement(address.clone());
+            let answer =
+                self.peer(voter, at).ask(PeerRequestKind::Announce, &announcement, RESPONSE_TIMEOUT).await;
+            told(&answer);
+            if matches!(answer, Ok(MembershipResponse::Done(_))) {
+                return;
+            }
+        }
+    }
+}
+
+fn told(answer: &Result<MembershipResponse, PeerError>) {
+    match answer {
+        Ok(MembershipResponse::Done(_)) => tracing::info!("the realm has recorded this node's new address"),
+        answer => tracing::warn!(?answer, "the realm has not recorded this node's new address yet"),
+    }
+}

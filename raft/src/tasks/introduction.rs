@@ -1,0 +1,127 @@
+//! The start of a member. Before it votes, confirms entries or leads, the voters check that its disk is not an old
+//! copy.
+//!
+//! It introduces itself to the voters that it knows, and takes part once a majority of them, itself included, has welcomed it.
+//! Each answer names the current voters: the member stops waiting for those that were removed while it was away, and also waits
+//! for new ones. It saves that list for its next start, when the voter that sent it may be gone. Even when it takes part, it
+//! exchanges no Raft messages with a voter that has not answered, because a leader must never meet a follower that lost entries
+//! which it had confirmed. Voters answer before they take part themselves, so that a whole realm can start at once. A single
+//! voter has no other to ask, and no voter knows a new member.
+
+use crate::integrity::store::ExpulsionReason;
+use crate::member::Member;
+use crate::transport::request::PeerRequestKind;
+use crate::wire::introduction::{IntroductionRequest, IntroductionResponse};
+use crate::wire::member_list::MemberList;
+use futures::future::join_all;
+use passquorum_domain::types::ids::NodeId;
+use std::collections::BTreeSet;
+use std::sync::Weak;
+use std::time::Duration;
+use tokio::time::sleep;
+
+/// After this time without an answer, a voter is asked again.
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Introduces this member until every voter has answered, as long as the member lives.
+pub(crate) async fn run(member: Weak<Member>, introduction: IntroductionRequest) {
+    let (mut roster, mut welcomed) = match member.upgrade() {
+        Some(member) => {
+            let by_log =
+                member.raft.with_raft_state(|state| MemberList::of(state.membership_state.effective())).await;
+            let Ok(mut roster) = by_log else { return };
+            match member.integrity.books.roster().await {
+                Ok(Some(told)) => _ = roster.learn(told),
+                Ok(None) => {}
+                Err(error) => {
+                    tracing::warn!(%error, "cannot read the saved list of members; using the one in the log")
+                }
+            }
+            (roster, BTreeSet::from([member.node]))
+        }
+        None => return,
+    };
+    let mut waiting = roster.voters_without(&welcomed);
+    loop {
+        let Some(member) = member.upgrade() else { return };
+        member.integrity.gate().wait_for(&waiting);
+        if roster.is_majority(&welcomed) {
+            member.open();
+        }
+        if waiting.is_empty() {
+            return;
+        }
+        let ask = |voter: NodeId| {
+            let peer = member.peer(voter, roster.address(voter));
+            let introduction = &introduction;
+            async move {
+                (
+                    voter,
+                    peer.ask::<_, IntroductionResponse>(
+                        PeerRequestKind::Introduce,
+                        introduction,
+                        RESPONSE_TIMEOUT,
+                    )
+                    .await,
+                )
+            }
+        };
+        let asked = if member.integrity.gate().is_open() {
+            waiting.clone()
+        } else {
+            // Only a voter that answers can tell that the silent ones were replaced, so each is asked in every round.
+            roster.voters_without(&BTreeSet::from([member.node]))
+        };
+        let answers = join_all(asked.into_iter().map(ask)).await;
+        let mut learned = false;
+        for (voter, answer) in answers {
+            match answer {
+                Ok(Ok(told)) => {
+                    welcomed.insert(voter);
+                    learned |= roster.learn(told);
+                }
+                Ok(Err(objection)) => {
+                    tracing::error!(
+                        %voter, ?objection,
+                        "this node's disk lacks data that it had confirmed to a voter: it is an old copy"
+                    );
+                    member.condemn(ExpulsionReason::Outdated).await;
+                    return;
+                }
+                Err(error) => {
+                    tracing::debug!(%voter, %error, "a voter has not confirmed this node's data yet")
+                }
+            }
+        }
+        if learned && let Err(error) = member.integrity.books.keep_roster(&roster).await {
+            tracing::warn!(%error, "cannot save the list of members");
+        }
+        if member.integrity.gate().is_open() {
+            // Only silent voters are still asked, so its own log has to tell it that one of them is removed.
+            let Some(own) = member.roster().await else { return };
+            roster.learn(own);
+            // Since it takes part, it has confirmed more than its introduction says. So no further voters are asked.
+            let missing = roster.voters_without(&welcomed);
+            waiting.retain(|voter| missing.contains(voter));
+        } else {
+            waiting = roster.voters_without(&welcomed);
+        }
+        let pause = member.tuning.heartbeat;
+        drop(member);
+        sleep(pause).await;
+    }
+}
+
+impl Member {
+    /// The members of the realm, as far as this member knows for certain. `None` if it has stopped.
+    pub(crate) async fn roster(&self) -> Option<MemberList> {
+        self.raft.with_raft_state(|state| MemberList::of(state.membership_state.committed())).await.ok()
+    }
+
+    /// Lets this member take part.
+    fn open(&self) {
+        if self.integrity.gate().open() {
+            tracing::info!("the voters have confirmed this node's data; it takes part in the cluster");
+        }
+    }
+}

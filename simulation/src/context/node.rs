@@ -1,0 +1,237 @@
+//! A simulated node: the production cluster member with a disk in memory and its own clock and randomness. Disk, clock and address
+//! survive its process. Everything else is created at each start and lost in a crash.
+//!
+//! Other tasks use the node by jobs, which run in its process and end with it. Guests, such as the sites, start with each process and
+//! use the node's ports.
+
+use crate::ca::SimulatedCa;
+use crate::container::MirrorController;
+use crate::context::SimContext;
+use crate::invariant::InvariantError;
+use crate::monitor;
+use crate::net::SimulatedNet;
+use crate::time::{NodeClock, SeededEntropy};
+use crate::trace::{Trace, TraceEventKind};
+use futures::future::BoxFuture;
+use passquorum_domain::ports::{Clock, Entropy};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::types::ids::NodeId;
+use passquorum_raft::{Cluster, ClusterSettings, MemberPhase, MemberStore, RaftTuning};
+use passquorum_storage::MemoryDisk;
+use std::sync::atomic::{AtomicU32, Ordering};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+use tokio::sync::{mpsc, oneshot};
+
+const PEER_PORT: u16 = 7000;
+
+/// The ports of a running node, for jobs and guests.
+#[derive(Clone)]
+pub struct SimPorts {
+    pub node: NodeId,
+    pub role: NodeRole,
+    /// The cluster member, which implements `Consensus` and `Membership`.
+    pub cluster: Arc<Cluster>,
+    pub clock: Arc<dyn Clock>,
+    pub entropy: Arc<dyn Entropy>,
+}
+
+/// A part of the simulation that runs on each node, as long as its process does.
+pub trait Workload: Send + Sync {
+    /// Runs on a node.
+    fn run(&self, ports: SimPorts) -> BoxFuture<'static, ()>;
+
+    /// Runs once beside the clients, until the faults end.
+    fn perform(&self, _stage: Arc<SimContext>) -> BoxFuture<'static, ()> {
+        Box::pin(async {})
+    }
+
+    /// Checks the run after the cluster has recovered. `state` is the final state.
+    fn judge(&self, _stage: &SimContext, _state: &Arc<RealmState>) -> Result<(), InvariantError> {
+        Ok(())
+    }
+
+    /// Whether the realm must start at the newest feature level, as after `init`, instead of the first.
+    fn needs_newest_level(&self) -> bool {
+        false
+    }
+
+    /// Whether it brings users, who keep the cluster busy.
+    fn has_users(&self) -> bool {
+        false
+    }
+
+    /// How many microseconds all clocks gain in a second, in addition to their own drift.
+    fn clock_gain(&self) -> i64 {
+        0
+    }
+}
+
+type NodeJob = Box<dyn FnOnce(SimPorts) -> BoxFuture<'static, ()> + Send>;
+
+/// The parts that all nodes of a run share.
+pub struct SimEnvironment {
+    pub authority: SimulatedCa,
+    /// The cluster's intervals and limits.
+    pub tuning: RaftTuning,
+    pub trace: Arc<Trace>,
+    /// Checks invariants during the run.
+    pub watch: Arc<monitor::InvariantMonitor>,
+    /// The domain controller with the realm's mirror.
+    pub controller: Arc<MirrorController>,
+    pub guests: Vec<Arc<dyn Workload>>,
+}
+
+impl SimEnvironment {
+    /// The highest clock gain that any guest needs.
+    #[must_use]
+    pub fn clock_gain(&self) -> i64 {
+        self.guests.iter().map(|guest| guest.clock_gain()).max().unwrap_or(0)
+    }
+}
+
+/// A node, running or not.
+pub struct SimulatedNode {
+    pub id: NodeId,
+    /// The role in its certificate.
+    pub role: NodeRole,
+    /// Its host name in the simulated network.
+    pub host: String,
+    pub disk: MemoryDisk,
+    pub clock: Arc<NodeClock>,
+    entropy: Arc<SeededEntropy>,
+    surroundings: Arc<SimEnvironment>,
+    jobs: Mutex<Option<mpsc::UnboundedSender<NodeJob>>>,
+    starts: AtomicU32,
+}
+
+impl SimulatedNode {
+    /// A node with an empty disk.
+    #[must_use]
+    pub fn new(
+        id: NodeId,
+        role: NodeRole,
+        host: String,
+        clock: NodeClock,
+        seed: u64,
+        surroundings: Arc<SimEnvironment>,
+    ) -> Self {
+        Self {
+            id,
+            role,
+            host,
+            disk: MemoryDisk::default(),
+            clock: Arc::new(clock),
+            entropy: Arc::new(SeededEntropy::new(seed)),
+            surroundings,
+            jobs: Mutex::default(),
+            starts: AtomicU32::new(0),
+        }
+    }
+
+    /// The cluster address of a host.
+    #[must_use]
+    pub fn address_of(host: &str) -> String {
+        format!("{host}:{PEER_PORT}")
+    }
+
+    /// Whether its process runs and accepts jobs.
+    #[must_use]
+    pub fn is_up(&self) -> bool {
+        self.jobs.lock().unwrap_or_else(PoisonError::into_inner).is_some()
+    }
+
+    /// Runs a job on the node. The answer is lost if the node's process ends first.
+    pub fn ask<T, F>(&self, job: impl FnOnce(SimPorts) -> F + Send + 'static) -> oneshot::Receiver<T>
+    where
+        T: Send + 'static,
+        F: Future<Output = T> + Send + 'static,
+    {
+        let (answer, receiver) = oneshot::channel();
+        let job: NodeJob = Box::new(move |ports| {
+            let running = job(ports);
+            Box::pin(async move {
+                // The caller may have given up.
+                answer.send(running.await).ok();
+            })
+        });
+        if let Some(jobs) = self.jobs.lock().unwrap_or_else(PoisonError::into_inner).as_ref() {
+            jobs.send(job).ok();
+        }
+        receiver
+    }
+
+    /// Records that the simulation has ended the process.
+    pub fn was_crashed(&self) {
+        *self.jobs.lock().unwrap_or_else(PoisonError::into_inner) = None;
+    }
+
+    /// Runs the process once, from its start to its end.
+    pub async fn live(self: Arc<Self>) {
+        let start = self.starts.fetch_add(1, Ordering::Relaxed);
+        let mut delay = [0];
+        self.entropy.fill(&mut delay);
+        // A random delay, so that the nodes do not hold their elections at the same moment.
+        tokio::time::sleep(Duration::from_millis(u64::from(delay[0]))).await;
+        self.surroundings.trace.record(TraceEventKind::Up(self.id, start + 1));
+        let why = match self.start().await {
+            Ok(cluster) => format!("{:?}", self.serve(cluster).await),
+            Err(why) => why,
+        };
+        self.was_crashed();
+        self.surroundings.watch.ended(self.id, &why);
+        self.surroundings.trace.record(TraceEventKind::Down(self.id, why));
+    }
+
+    async fn start(&self) -> Result<Arc<Cluster>, String> {
+        let store = MemberStore::memory(&self.disk).map_err(|e| format!("the store does not open: {e}"))?;
+        let tls = self.surroundings.authority.tls(self.id, self.role).map_err(|e| e.to_string())?;
+        let settings = ClusterSettings {
+            node: self.id,
+            listen: format!("0.0.0.0:{PEER_PORT}"),
+            address: Self::address_of(&self.host).parse().map_err(|e| format!("{e}"))?,
+            tuning: self.surroundings.tuning.clone(),
+            elections: self.role == NodeRole::Voter,
+        };
+        let clock: Arc<dyn Clock> = Arc::clone(&self.clock) as Arc<dyn Clock>;
+        Cluster::start(settings, store, Arc::new(SimulatedNet), Arc::new(tls), clock)
+            .await
+            .map_err(|e| format!("the member does not start: {e}"))
+    }
+
+    async fn serve(&self, cluster: Arc<Cluster>) -> MemberPhase {
+        let (sender, mut jobs) = mpsc::unbounded_channel::<NodeJob>();
+        *self.jobs.lock().unwrap_or_else(PoisonError::into_inner) = Some(sender);
+        let ports = SimPorts {
+            node: self.id,
+            role: self.role,
+            cluster: Arc::clone(&cluster),
+            clock: Arc::clone(&self.clock) as Arc<dyn Clock>,
+            entropy: Arc::clone(&self.entropy) as Arc<dyn Entropy>,
+        };
+        tokio::spawn(monitor::follow(
+            Arc::clone(&cluster),
+            Arc::clone(&self.surroundings.watch),
+            Arc::clone(&self.surroundings.trace),
+        ));
+        for guest in &self.surroundings.guests {
+            tokio::spawn(guest.run(ports.clone()));
+        }
+        let mut phase = cluster.phase();
+        loop {
+            tokio::select! {
+                biased;
+                ended = phase.wait_for(|phase| *phase != MemberPhase::Running) => {
+                    let ended = ended.map_or(MemberPhase::Failed, |phase| *phase);
+                    cluster.halt().await;
+                    return ended;
+                }
+                job = jobs.recv() => match job {
+                    Some(job) => drop(tokio::spawn(job(ports.clone()))),
+                    None => return MemberPhase::Stopped,
+                },
+            }
+        }
+    }
+}

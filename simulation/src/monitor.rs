@@ -1,0 +1,136 @@
+//! Checks invariants during a run. Each node reports every state and leader that it sees, and the first broken invariant is stored.
+
+use crate::invariant::election_safety::ElectionSafetyChecker;
+use crate::invariant::membership::RemovalChecker;
+use crate::invariant::state_match::StateMatchChecker;
+use crate::invariant::{InvariantError, membership};
+use crate::trace::{Trace, TraceEventKind};
+use passquorum_domain::types::ids::NodeId;
+use passquorum_raft::{AppliedLogId, Cluster, Leadership, MemberProgress};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+#[derive(Default)]
+pub struct InvariantMonitor(Mutex<MonitorState>);
+
+#[derive(Default)]
+struct MonitorState {
+    broken: Option<InvariantError>,
+    leaders: ElectionSafetyChecker,
+    states: StateMatchChecker,
+    leavers: RemovalChecker,
+    leader: Option<NodeId>,
+    ended: Vec<(NodeId, String)>,
+}
+
+impl InvariantMonitor {
+    /// The first broken invariant.
+    #[must_use]
+    pub fn broken(&self) -> Option<InvariantError> {
+        self.seen().broken.clone()
+    }
+
+    /// Stores a broken invariant, unless there is an earlier one.
+    pub fn breaks(&self, broken: InvariantError) {
+        self.seen().broken.get_or_insert(broken);
+    }
+
+    /// The last known leader.
+    #[must_use]
+    pub fn leader(&self) -> Option<NodeId> {
+        self.seen().leader
+    }
+
+    /// Records that a node's process ended by itself.
+    pub fn ended(&self, node: NodeId, why: &str) {
+        self.seen().ended.push((node, why.to_owned()));
+    }
+
+    /// Returns the processes that ended by themselves since the last call.
+    #[must_use]
+    pub fn take_ended(&self) -> Vec<(NodeId, String)> {
+        std::mem::take(&mut self.seen().ended)
+    }
+
+    /// Checks the report of a node. Returns the index and digest of a new state.
+    fn observe(
+        &self,
+        node: NodeId,
+        belief: Leadership,
+        fresh: Option<&MemberProgress>,
+    ) -> Option<(u64, u64)> {
+        let mut seen = self.seen();
+        let looked = seen.observe(node, belief, fresh);
+        match looked {
+            Ok(state) => state,
+            Err(broken) => {
+                seen.broken.get_or_insert(broken);
+                None
+            }
+        }
+    }
+
+    fn seen(&self) -> MutexGuard<'_, MonitorState> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl MonitorState {
+    fn observe(
+        &mut self,
+        node: NodeId,
+        belief: Leadership,
+        fresh: Option<&MemberProgress>,
+    ) -> Result<Option<(u64, u64)>, InvariantError> {
+        if belief.leader == Some(node) {
+            self.leader = Some(node);
+        }
+        self.leaders.observe_term(node, belief.term)?;
+        let Some(progress) = fresh else { return Ok(None) };
+        if let Some(AppliedLogId { term, leader, index }) = progress.applied {
+            self.leaders.observe_entry(node, index, (term, leader))?;
+        }
+        membership::check(node, belief, progress)?;
+        self.leavers.observe(node, progress)?;
+        self.states.observe(node, progress)
+    }
+}
+
+/// Reports the states and leaders of a node as long as its process runs.
+pub async fn follow(cluster: Arc<Cluster>, watch: Arc<InvariantMonitor>, trace: Arc<Trace>) {
+    let node = passquorum_domain::ports::Consensus::node(cluster.as_ref());
+    let mut states = cluster.states();
+    let mut leadership = cluster.leadership();
+    let mut led = None;
+    let mut applied = None;
+    let mut term = 0;
+    loop {
+        let now = *leadership.borrow_and_update();
+        states.borrow_and_update();
+        if now.term != term {
+            term = now.term;
+            trace.record(TraceEventKind::Term(node, term));
+        }
+        let leads = (now.leader == Some(node)).then_some(now.term);
+        if leads != led {
+            trace.record(match leads {
+                Some(term) => TraceEventKind::BecameLeader(node, term),
+                None => TraceEventKind::BecameFollower(node),
+            });
+            led = leads;
+        }
+        let progress = cluster.progress();
+        let fresh = progress.applied != applied;
+        applied = progress.applied;
+        if let Some((index, digest)) = watch.observe(node, now, fresh.then_some(&progress)) {
+            trace.record(TraceEventKind::Applied(node, index, digest));
+        }
+        let gone = tokio::select! {
+            biased;
+            changed = leadership.changed() => changed.is_err(),
+            changed = states.changed() => changed.is_err(),
+        };
+        if gone {
+            return;
+        }
+    }
+}

@@ -1,0 +1,169 @@
+//! The parameters of a run, which the seed decides before it starts.
+//!
+//! Each seed turns some faults and workloads off (swarm testing). With all of them on, one hides the bugs of another: crashes keep a
+//! cluster from the work that a partition would disturb.
+
+use crate::injected_bug::InjectedBug;
+use passquorum_raft::RaftTuning;
+use rand::rngs::SmallRng;
+use rand::seq::SliceRandom as _;
+use rand::{Rng as _, SeedableRng as _};
+use std::time::Duration;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FaultKind {
+    Crash,
+    Partition,
+    BadLinks,
+    SlowDisk,
+    FullDisk,
+    WrongClock,
+}
+
+/// How often each fault is drawn, in relation to the others.
+const FAULT_WEIGHTS: [(FaultKind, usize); 6] = [
+    (FaultKind::Crash, 4),
+    (FaultKind::Partition, 3),
+    (FaultKind::BadLinks, 2),
+    (FaultKind::SlowDisk, 1),
+    (FaultKind::FullDisk, 1),
+    (FaultKind::WrongClock, 1),
+];
+
+#[derive(Debug, Clone)]
+pub struct Scenario {
+    pub seed: u64,
+    /// The planted bug.
+    pub plant: Option<InjectedBug>,
+    /// The number of voters at the start: 3 or 5.
+    pub voters: usize,
+    /// Whether a site learner joins, and whether a perimeter node does.
+    pub learners: (bool, bool),
+    /// The length of one simulation step.
+    pub tick: Duration,
+    /// The minimum and maximum latency of a message.
+    pub latency: (Duration, Duration),
+    /// The share of lost messages.
+    pub loss: f64,
+    /// The duration of a disk sync.
+    pub disk_latency: Duration,
+    /// The cluster's intervals and limits.
+    pub tuning: RaftTuning,
+    /// The number of clients that write and read labels.
+    pub clients: u32,
+    /// Whether they also work in a run with users. A run without users always has them, or its log would hardly grow.
+    pub clients_beside_users: bool,
+    /// The number of labels.
+    pub labels: u32,
+    /// The longest pause of a client between two operations.
+    pub pause: Duration,
+    /// How long the phase with faults lasts.
+    pub faults_for: Duration,
+    /// The average time between two faults.
+    pub fault_every: Duration,
+    /// The number of clerks.
+    pub clerks: u8,
+    /// Whether operators change the membership.
+    pub churn: bool,
+    /// The average time between two changes of the membership.
+    pub churn_every: Duration,
+    /// Whether attackers have taken the learners over.
+    pub rogues: bool,
+    /// The maximum drift of a clock, in microseconds for each second.
+    pub drift: i64,
+    /// How long after the first fault the power of all nodes fails. None for no such failure.
+    pub blackout_after: Option<Duration>,
+    /// The faults that are on, each as often as its weight says.
+    pub faults: Vec<FaultKind>,
+    /// The share of crashes that are power cuts.
+    pub power_cuts: f64,
+    /// The share of faults that are aimed at the leader.
+    pub at_leader: f64,
+    /// Whether the nodes mirror the state into the directory, while administrators change it.
+    pub mirror: bool,
+    /// Whether the safeguards of feature level 8 are on.
+    pub safeguards: bool,
+    /// The number that decides on the guests: users, history stores or none.
+    pub theme: u64,
+}
+
+impl Scenario {
+    #[must_use]
+    pub fn of(seed: u64) -> Self {
+        let mut plan = Self::unmixed(seed);
+        let mut rng = SmallRng::seed_from_u64(seed ^ 0x5_3a23);
+        let count = rng.gen_range(1..=FAULT_WEIGHTS.len());
+        let on: Vec<_> = FAULT_WEIGHTS.choose_multiple(&mut rng, count).map(|(kind, _)| *kind).collect();
+        plan.faults.retain(|kind| on.contains(kind));
+        plan.power_cuts = *[0.2, 0.6, 1.0].choose(&mut rng).unwrap_or(&0.6);
+        plan.at_leader = if rng.r#gen() { 0.4 } else { 0.9 };
+        plan.clients_beside_users = rng.gen_bool(0.5);
+        plan.clerks *= u8::from(rng.gen_bool(0.4));
+        plan.mirror = rng.gen_bool(0.25);
+        plan.safeguards = rng.r#gen();
+        plan.theme = rng.r#gen();
+        // Between frequent faults a user rarely reaches the end of a task.
+        if rng.r#gen() {
+            plan.fault_every *= 3;
+        }
+        plan
+    }
+
+    /// The plan with every fault, the clients, the clerks and the mirror on, and without the safeguards.
+    #[must_use]
+    pub fn unmixed(seed: u64) -> Self {
+        let mut rng = SmallRng::seed_from_u64(seed);
+        let ms = Duration::from_millis;
+        let heartbeat = *[50, 100, 150].choose(&mut rng).unwrap_or(&100);
+        let election = heartbeat * rng.gen_range(4..=6);
+        let tuning = RaftTuning {
+            heartbeat: ms(heartbeat),
+            election_min: ms(election),
+            election_max: ms(election * 2),
+            snapshot_every: rng.gen_range(20..200),
+            keep_entries: rng.gen_range(0..60),
+            append_entries: rng.gen_range(2..64),
+            patience: ms((election * 6).max(3000)),
+            caught_up_within: rng.gen_range(0..50),
+            // These come from the seed's number and not from the generator, so that they do not change the draws after them.
+            stabilisation: ms(seed % 4 * 600),
+            dead_voter_after: seed.is_multiple_of(3).then_some(ms(1500)),
+            dead_learner_after: None,
+            fewest_voters: 3,
+        };
+        let slow_net = rng.gen_bool(0.2);
+        let fastest = rng.gen_range(0..3);
+        let slowest = if slow_net { rng.gen_range(20..heartbeat) } else { rng.gen_range(3..20) };
+        let mut plan = Self {
+            seed,
+            plant: None,
+            voters: if rng.gen_bool(0.7) { 3 } else { 5 },
+            learners: (rng.gen_bool(0.25), rng.gen_bool(0.25)),
+            tick: ms(*[2, 4, 5, 10].choose(&mut rng).unwrap_or(&5)),
+            latency: (ms(fastest), ms(slowest)),
+            loss: if rng.gen_bool(0.3) { rng.gen_range(0.0001..0.003) } else { 0.0 },
+            disk_latency: ms(*[0, 1, 5, 20].choose(&mut rng).unwrap_or(&1)),
+            tuning,
+            clients: rng.gen_range(2..8),
+            clients_beside_users: true,
+            labels: rng.gen_range(1..5),
+            pause: ms(*[20, 100, 400].choose(&mut rng).unwrap_or(&100)),
+            faults_for: Duration::from_secs(rng.gen_range(12..22)),
+            fault_every: ms(rng.gen_range(300..2500)),
+            clerks: rng.gen_range(1..4),
+            churn: rng.gen_bool(0.6),
+            churn_every: ms(rng.gen_range(500..4000)),
+            drift: if rng.gen_bool(0.5) { rng.gen_range(0..2000) } else { 0 },
+            rogues: rng.gen_bool(0.5),
+            blackout_after: None,
+            faults: FAULT_WEIGHTS.into_iter().flat_map(|(kind, weight)| vec![kind; weight]).collect(),
+            power_cuts: 0.6,
+            at_leader: 0.4,
+            mirror: true,
+            safeguards: false,
+            theme: seed,
+        };
+        plan.blackout_after = rng.gen_bool(0.2).then(|| plan.faults_for.mul_f64(rng.gen_range(0.1..0.8)));
+        plan
+    }
+}

@@ -1,0 +1,153 @@
+//! Planted bugs in the ports of the sites. They test that the invariants notice them. The code under test stays unchanged.
+
+use crate::injected_bug::{InjectedBug, SitesBug};
+use async_trait::async_trait;
+use passquorum_domain::authentication::lockout::{AttemptTarget, AttemptVerdict};
+use passquorum_domain::planted;
+use passquorum_domain::ports::{
+    ClusterStatus, Consensus, Consistency, ProposeError, ReadError, Vault, VaultError,
+};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::outcome::{CommandEffect, CommandOutcome, Rejection};
+use passquorum_domain::types::ids::{KeyedHash, NodeId};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
+use std::sync::Arc;
+use std::time::Duration;
+use tokio::time::sleep;
+use zeroize::Zeroizing;
+
+/// Whether a bug can only show in a realm that sends mail.
+pub(super) fn needs_mail(plant: InjectedBug) -> bool {
+    match plant {
+        InjectedBug::Sites(plant) => match plant {
+            SitesBug::CountAfterCheck
+            | SitesBug::ResetByName
+            | SitesBug::ChallengeOfAnyRun
+            | SitesBug::ForgetPasswords
+            | SitesBug::PanicInRequest => false,
+            SitesBug::CodeOfAnyRun
+            | SitesBug::AnyCode
+            | SitesBug::LoseEmail
+            | SitesBug::SendUnclaimed
+            | SitesBug::ForgetEndedRuns => true,
+        },
+        InjectedBug::Domain(plant) => matches!(
+            plant,
+            planted::PlantedBug::ReuseCode
+                | planted::PlantedBug::ReusePasscode
+                | planted::PlantedBug::EndlessCodes
+        ),
+        _ => false,
+    }
+}
+
+/// Whether a bug can only show in a realm with factors.
+pub(super) fn needs_factors(plant: InjectedBug) -> bool {
+    use planted::PlantedBug::{RepeatExchange, ReuseAppCode, ReuseRecoveryCode};
+    matches!(
+        plant,
+        InjectedBug::Sites(SitesBug::ChallengeOfAnyRun)
+            | InjectedBug::Domain(ReuseAppCode | ReuseRecoveryCode | RepeatExchange)
+    )
+}
+
+/// Adds a bug to the consensus port, if one is planted.
+pub(super) fn with_bug(inner: Arc<dyn Consensus>, plant: Option<SitesBug>) -> Arc<dyn Consensus> {
+    match plant {
+        Some(plant) => Arc::new(BuggyConsensus { inner, plant }),
+        None => inner,
+    }
+}
+
+struct BuggyConsensus {
+    inner: Arc<dyn Consensus>,
+    plant: SitesBug,
+}
+
+impl BuggyConsensus {
+    fn count_later(&self, command: Command, target: AttemptTarget) -> CommandOutcome {
+        if let Some(until) = self.inner.local().locked_until(target, command.at) {
+            return Err(Rejection::Locked { until });
+        }
+        let inner = Arc::clone(&self.inner);
+        tokio::spawn(async move {
+            sleep(Duration::from_millis(200)).await;
+            inner.propose(command).await.ok();
+        });
+        Ok(CommandEffect::Attempt(AttemptVerdict::Counted { remaining: 1 }))
+    }
+}
+
+#[async_trait]
+impl Consensus for BuggyConsensus {
+    async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
+        match command.action {
+            Action::CountAttempt { target: target @ AttemptTarget::User(_), .. }
+                if self.plant == SitesBug::CountAfterCheck =>
+            {
+                Ok(self.count_later(command, target))
+            }
+            Action::OpenTicket { .. } if self.plant == SitesBug::PanicInRequest => {
+                unreachable!("a planted bug")
+            }
+            Action::ClaimMail { .. } if self.plant == SitesBug::SendUnclaimed => Ok(Ok(CommandEffect::Done)),
+            Action::EndSession { .. } if self.plant == SitesBug::ForgetEndedRuns => {
+                Ok(Ok(CommandEffect::Done))
+            }
+            Action::RememberPasswords { .. } if self.plant == SitesBug::ForgetPasswords => {
+                Ok(Ok(CommandEffect::Done))
+            }
+            Action::SpendMailCode { .. } if self.plant == SitesBug::AnyCode => {
+                match self.inner.propose(command).await {
+                    Ok(Err(Rejection::TokenInvalid)) => Ok(Ok(CommandEffect::Done)),
+                    other => other,
+                }
+            }
+            _ => self.inner.propose(command).await,
+        }
+    }
+
+    async fn read(&self, consistency: Consistency) -> Result<Arc<RealmState>, ReadError> {
+        self.inner.read(consistency).await
+    }
+
+    fn local(&self) -> Arc<RealmState> {
+        self.inner.local()
+    }
+
+    fn node(&self) -> NodeId {
+        self.inner.node()
+    }
+
+    fn status(&self) -> ClusterStatus {
+        self.inner.status()
+    }
+}
+
+/// A vault that ignores the run when it hashes a code by mail, or when it derives a passkey's challenge.
+pub(super) struct BuggyVault(pub(super) Arc<dyn Vault>, pub(super) SitesBug);
+
+impl Vault for BuggyVault {
+    fn seal(&self, purpose: KeyPurpose, context: &[u8], clear: &[u8]) -> Result<Sealed, VaultError> {
+        self.0.seal(purpose, context, clear)
+    }
+
+    fn open(
+        &self,
+        purpose: KeyPurpose,
+        context: &[u8],
+        sealed: &Sealed,
+    ) -> Result<Zeroizing<Vec<u8>>, VaultError> {
+        self.0.open(purpose, context, sealed)
+    }
+
+    fn keyed_hash(&self, purpose: KeyPurpose, data: &[u8]) -> Result<KeyedHash, VaultError> {
+        let rest = match self.1 {
+            // The data starts with the id of the run.
+            SitesBug::CodeOfAnyRun => data.get(16..).filter(|_| purpose == KeyPurpose::MailCode),
+            _ => data.windows(9).find(|part| part == b"\"passkey "),
+        };
+        self.0.keyed_hash(purpose, rest.unwrap_or(data))
+    }
+}

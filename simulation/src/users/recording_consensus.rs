@@ -1,0 +1,137 @@
+//! Wraps a node's consensus port and records in the ledger what the sites and the mail sender request, and the cluster's answers.
+
+use super::mailer::code_in;
+use crate::fact_log::{Fact, FactLog, RunNumber};
+use async_trait::async_trait;
+use passquorum_domain::authentication::lockout::AttemptTarget;
+use passquorum_domain::email::EmailMessage;
+use passquorum_domain::ports::{ClusterStatus, Consensus, Consistency, ProposeError, ReadError, Vault};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::command::{Action, Command};
+use passquorum_domain::state::outcome::CommandOutcome;
+use passquorum_domain::types::ids::{EmailId, NodeId, RequestId};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
+use std::sync::Arc;
+use uuid::Uuid;
+
+tokio::task_local! {
+    /// The run to which the present request belongs.
+    pub(super) static RUN: RunNumber;
+}
+
+pub(super) struct RecordingConsensus {
+    pub(super) inner: Arc<dyn Consensus>,
+    pub(super) ledger: Arc<FactLog>,
+    /// Opens the queued mails.
+    pub(super) vault: Arc<dyn Vault>,
+}
+
+impl RecordingConsensus {
+    /// Records a mail that a node wants to queue, and returns it.
+    fn unseal(&self, id: EmailId, content: &Sealed) -> Option<EmailMessage> {
+        let clear = self.vault.open(KeyPurpose::Mail, id.0.as_bytes(), content).ok()?;
+        let mail: EmailMessage = serde_json::from_slice(&clear).ok()?;
+        self.ledger.note(Fact::EmailProposed(id, mail.message_id.clone()));
+        Some(mail)
+    }
+}
+
+/// The same command with another request id. A repeated form would send it with the same id, which the cluster answers without applying it
+/// again.
+fn again(command: &Command) -> Command {
+    let (RequestId::Internal(id) | RequestId::Client(id)) = command.request;
+    let another = Uuid::from_u128(id.as_u128() ^ 1);
+    Command { request: RequestId::internal(command.at, another), ..command.clone() }
+}
+
+#[async_trait]
+impl Consensus for RecordingConsensus {
+    async fn propose(&self, command: Command) -> Result<CommandOutcome, ProposeError> {
+        let node = self.inner.node();
+        let run = RUN.try_with(|run| *run).ok();
+        let mut when_done = None;
+        let mut when_taken_again = None;
+        match &command.action {
+            Action::DecideAttempt { attempt, target: AttemptTarget::User(subject), right } => {
+                self.ledger.note(Fact::AttemptChecked(node, *attempt, *subject, *right));
+            }
+            // A method that cannot be guessed may fail in any number of runs.
+            Action::DecideMethodAttempt { attempt, right } if *right || attempt.method.is_some() => {
+                self.ledger.note(Fact::AttemptChecked(node, attempt.id, attempt.counter, *right));
+            }
+            Action::CountMethodAttempt(attempt) => {
+                if let Some(run) = run {
+                    self.ledger.note(Fact::RunSubject(run, attempt.counter));
+                }
+                when_done = Some(Fact::AttemptCounted(node, attempt.id, attempt.counter));
+            }
+            Action::LiftLock(subject) => drop(self.ledger.note(Fact::LockoutLifted(*subject))),
+            Action::CountAttempt { attempt, target: AttemptTarget::User(subject), .. } => {
+                if let Some(run) = run {
+                    self.ledger.note(Fact::RunSubject(run, *subject));
+                }
+                when_done = Some(Fact::AttemptCounted(node, *attempt, *subject));
+            }
+            Action::OpenTicket { ticket, subject, kind, .. } => {
+                when_done = Some(Fact::TicketOpened(node, *ticket, *subject, *kind));
+            }
+            Action::QueueMail { id, content, .. } => {
+                self.unseal(*id, content);
+                when_done = Some(Fact::EmailQueued(*id));
+            }
+            Action::ChangeCredential { mails, .. } => {
+                for mail in mails {
+                    self.unseal(mail.id, &mail.content);
+                }
+            }
+            Action::SendMailCode(new) => {
+                let mail = new.mail.as_ref();
+                let written = mail.and_then(|mail| self.unseal(mail.id, &mail.content));
+                if let Some(run) = run {
+                    let code = written.as_ref().and_then(code_in);
+                    self.ledger.note(Fact::CodeGenerated(run, new.subject, code));
+                }
+                when_done = Some(Fact::CodeStored(new.subject, mail.map(|mail| mail.id)));
+            }
+            Action::SpendMailCode { subject, .. } => {
+                when_taken_again = Some((again(&command), Fact::CodeAcceptedAgain(*subject)));
+            }
+            Action::SpendPasscode { subject, .. } => {
+                when_taken_again = Some((again(&command), Fact::PasscodeAcceptedAgain(*subject)));
+            }
+            Action::EndSession { subject: Some(subject), .. } => when_done = Some(Fact::RunEnded(*subject)),
+            Action::RememberPasswords { subject, .. } => when_done = Some(Fact::PasswordRecorded(*subject)),
+            Action::ClaimMail { id, claim } => when_done = Some(Fact::EmailClaimed(*id, command.at, *claim)),
+            Action::PutOffMail { id, prolonged: Some(claim), .. } => {
+                self.ledger.note(Fact::ClaimReleased(*id, command.at, *claim));
+            }
+            _ => {}
+        }
+        let outcome = self.inner.propose(command).await;
+        if let (Ok(Ok(_)), Some(fact)) = (&outcome, when_done) {
+            self.ledger.note(fact);
+        }
+        if let (Ok(Ok(_)), Some((again, fact))) = (&outcome, when_taken_again)
+            && let Ok(Ok(_)) = self.inner.propose(again).await
+        {
+            self.ledger.note(fact);
+        }
+        outcome
+    }
+
+    async fn read(&self, consistency: Consistency) -> Result<Arc<RealmState>, ReadError> {
+        self.inner.read(consistency).await
+    }
+
+    fn local(&self) -> Arc<RealmState> {
+        self.inner.local()
+    }
+
+    fn node(&self) -> NodeId {
+        self.inner.node()
+    }
+
+    fn status(&self) -> ClusterStatus {
+        self.inner.status()
+    }
+}

@@ -1,0 +1,356 @@
+//! *Authenticate with a code by mail*. On the user's request a code goes to their address in the directory or to their
+//! private one. It works once, and only in the run that requested it.
+//!
+//! Users without such an address and unknown names get the same page, and their code is generated but not sent. The
+//! page shows the directory's address masked. It shows nothing of a private one, since that would reveal who has one.
+//! This module sends and checks every mailed code, so the limits per user and per source hold across all purposes and
+//! addresses.
+
+use super::answer_questions::{stored, tell_rewritten};
+use super::one_time_code::spend;
+use super::{ActivityHandler, PreviewContext};
+use crate::attempt::limits;
+use crate::configuration::settings::{Setting, SettingInput, SettingOption, named, setting};
+use crate::error::AppError;
+use crate::error::field_errors::FieldErrors;
+use crate::locale::{Message, MessageKey, Texts, text};
+use crate::notify;
+use crate::profiles::profile_store::StoredProfile;
+use crate::run::{ActivityState, RunContext, StepResult, task_changed};
+use crate::users::decoy;
+use crate::visitor::FormData;
+use crate::visitor::step_form::{Paragraph, StepButton, StepField, StepForm, TextInputKind};
+use async_trait::async_trait;
+use passquorum_domain::authentication::email_code::{EmailCodeText, NewEmailCode};
+use passquorum_domain::authentication::method_attempt::GuessableMethod;
+use passquorum_domain::directory::UserRecord;
+use passquorum_domain::email::{EmailAddress, EmailTemplate};
+use passquorum_domain::policy::workflow::{CodeAddress, EmailCodeAuthentication};
+use passquorum_domain::ports::VaultError;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::sealed::KeyPurpose;
+use zeroize::Zeroizing;
+
+/// The button that requests a code.
+pub(super) const SEND_BUTTON: &str = "send";
+
+const ADDRESS_OPTIONS: &[SettingOption] = &[
+    named("directory", "The address in the directory"),
+    named("private", "The private address"),
+    named("private-or-directory", "The private address, or the address in the directory if there is none"),
+];
+
+#[async_trait]
+impl ActivityHandler for EmailCodeAuthentication {
+    fn label(&self) -> &'static str {
+        "Authenticate with a code by email"
+    }
+
+    fn key(&self) -> &'static str {
+        "mail-code"
+    }
+
+    fn about(&self) -> &'static str {
+        "Sends a code to the user's email address and asks for it."
+    }
+
+    fn settings(&self) -> &'static [Setting] {
+        const {
+            &[
+                setting("digits", "Code length", "6 to 10.", SettingInput::Number),
+                setting(
+                    "life",
+                    "A code is valid for",
+                    "1 to 30 minutes. Email may take a minute or two.",
+                    SettingInput::Seconds,
+                ),
+                setting(
+                    "to",
+                    "Send the code to",
+                    "Users register a private address in a workflow that contains the activity for it.",
+                    SettingInput::Choice(ADDRESS_OPTIONS),
+                ),
+            ]
+        }
+    }
+
+    fn part(&self) -> Option<MessageKey> {
+        Some(MessageKey("part-mail-code"))
+    }
+
+    fn effect(&self, record: &UserRecord) -> Option<String> {
+        let to = match self.to {
+            CodeAddress::Directory => record.mail.as_ref()?.to_string(),
+            CodeAddress::Private => "the private address".to_owned(),
+            CodeAddress::PrivateOrDirectory => {
+                "the private address, or to the address in the directory if there is none".to_owned()
+            }
+        };
+        Some(format!("Would send a code to {to}."))
+    }
+
+    async fn show(
+        &self,
+        context: &RunContext<'_>,
+        _: Option<&FormData>,
+        texts: &Texts,
+    ) -> Result<StepForm, AppError> {
+        let to = describe_address(context, self.to).await?;
+        Ok(form(&to, context.progress.within.code_sent, self.digits, life_minutes(*self), texts))
+    }
+
+    fn example(&self, sample: &PreviewContext<'_>) -> Option<StepForm> {
+        let to = in_words(self.to).unwrap_or_else(|| "j***@example.com".into());
+        Some(form(&to, false, self.digits, life_minutes(*self), sample.texts))
+    }
+
+    async fn submit(&self, context: &RunContext<'_>, form: &FormData) -> Result<StepResult, AppError> {
+        let within = &context.progress.within;
+        let sends = form.text(SEND_BUTTON).is_some();
+        if !sends && !within.code_sent {
+            let mut problems = FieldErrors::default();
+            problems.add("", text::NO_CODE_SENT);
+            return Ok(StepResult::retry(problems));
+        }
+        let held = held(context, self.to).await?;
+        let is_rewritten = matches!(held, StoredProfile::Rewritten(_));
+        let private = held.private_address();
+        let proof = CodePurpose::Identity(self.to, private.as_ref());
+        if !sends {
+            return take(context, *self, proof, form).await;
+        }
+        let recipient = recipient(context, self.to, private.clone()).await?;
+        let to = recipient.as_ref().map(|(record, address)| (record, address));
+        if let Err(problems) = send(context, *self, proof, to).await? {
+            return Ok(StepResult::retry(problems));
+        }
+        if is_rewritten {
+            tell_rewritten(context).await;
+        }
+        Ok(StepResult::stay(ActivityState { code_sent: true, ..within.clone() }))
+    }
+
+    async fn obstacle(&self, context: &RunContext<'_>) -> Result<Option<&'static str>, AppError> {
+        let private = held(context, self.to).await?.private_address();
+        let is_reached = recipient(context, self.to, private).await?.is_some();
+        Ok((!is_reached).then_some(match self.to {
+            CodeAddress::Directory => "The directory has no address for a code.",
+            CodeAddress::Private => "The user has no private address for a code.",
+            CodeAddress::PrivateOrDirectory => "The user has no address for a code.",
+        }))
+    }
+}
+
+/// What a code proves. A code is valid only for the purpose for which it was sent, even within one run.
+#[derive(Clone, Copy)]
+pub(super) enum CodePurpose<'a> {
+    /// The user's identity. The code is valid only while this private address, if any, is still theirs.
+    Identity(CodeAddress, Option<&'a EmailAddress>),
+    /// That this address belongs to the user.
+    Address(&'a EmailAddress),
+}
+
+impl CodePurpose<'_> {
+    /// The suffix that binds a code's hash to this proof. It is empty for the directory's address, which was once the
+    /// only proof.
+    fn mark(self) -> String {
+        let of = |private: Option<&EmailAddress>| private.map(ToString::to_string).unwrap_or_default();
+        match self {
+            Self::Identity(CodeAddress::Directory, _) => String::new(),
+            Self::Identity(CodeAddress::Private, private) => format!(" private {}", of(private)),
+            Self::Identity(CodeAddress::PrivateOrDirectory, private) => {
+                format!(" private or directory {}", of(private))
+            }
+            Self::Address(address) => format!(" {address}"),
+        }
+    }
+
+    fn template(self) -> EmailTemplate {
+        match self {
+            Self::Identity(..) => EmailTemplate::OneTimeCode,
+            Self::Address(_) => EmailTemplate::AddressCode,
+        }
+    }
+}
+
+/// The masked address, or a description of it.
+pub(super) async fn describe_address(context: &RunContext<'_>, to: CodeAddress) -> Result<Message, AppError> {
+    Ok(match (in_words(to), context.language()) {
+        (Some(words), Some(language)) => words.said_in(&context.app.texts_in(Some(language))),
+        (Some(words), None) => words,
+        (None, _) => masked(context).await?.into(),
+    })
+}
+
+pub(super) fn life_minutes(settings: EmailCodeAuthentication) -> u64 {
+    settings.life.0.div_ceil(60_000)
+}
+
+pub(super) fn form(to: &Message, sent: bool, digits: u8, minutes: u64, texts: &Texts) -> StepForm {
+    const FORM_KIND: &str = "AuthenticateWithMailCode";
+    let to = texts.say(to);
+    if sent {
+        let another = StepButton::new(SEND_BUTTON, texts.text("send-another-code"));
+        return with_code(FORM_KIND, MessageKey("mail-code-sent-to"), to, digits, minutes, texts, [another]);
+    }
+    StepForm::new(FORM_KIND, texts.text("mail-code-title"), texts)
+        .saying(Paragraph::about(texts.text("mail-code-to"), to))
+        .saying(Paragraph::soft([texts.text("mail-at-hand"), life(minutes, texts)]))
+        .ending_with([StepButton::new(SEND_BUTTON, texts.text("send-code"))])
+}
+
+/// The form that asks for a sent code, with further buttons.
+pub(super) fn with_code(
+    kind: &str,
+    sent_to: MessageKey,
+    address: String,
+    digits: u8,
+    minutes: u64,
+    texts: &Texts,
+    further: impl IntoIterator<Item = StepButton>,
+) -> StepForm {
+    let length = texts.say(&MessageKey("code-digits").with("count", digits));
+    let mut form = StepForm::new(kind, texts.text("mail-code-sent-title"), texts)
+        .saying(Paragraph::about(texts.text(sent_to.0), address))
+        .saying(Paragraph::soft([length, life(minutes, texts)]))
+        .asking([StepField::typed("code", texts.text("code"), TextInputKind::Code).long(None, 32)]);
+    form.buttons.extend(further);
+    form
+}
+
+fn life(minutes: u64, texts: &Texts) -> String {
+    texts.say(&MessageKey("code-life").with("count", minutes))
+}
+
+/// Describes where a code goes, if that may be a private address. Every visitor gets the same text.
+fn in_words(to: CodeAddress) -> Option<Message> {
+    match to {
+        CodeAddress::Directory => None,
+        CodeAddress::Private => Some(MessageKey("code-to-private").into()),
+        CodeAddress::PrivateOrDirectory => Some(MessageKey("code-to-private-or-other").into()),
+    }
+}
+
+/// The user's masked address from the directory, or a decoy.
+async fn masked(context: &RunContext<'_>) -> Result<String, AppError> {
+    let recipient = recipient(context, CodeAddress::Directory, None).await?;
+    let mail = context.config().general.mail.as_ref().ok_or_else(task_changed)?;
+    if let Some((_, address)) = recipient {
+        return Ok(address.masked());
+    }
+    let typed = &context.progress.typed;
+    decoy::masked_address(
+        &context.app.ports,
+        context.config(),
+        context.subject(),
+        context.user(),
+        typed,
+        &mail.sender,
+    )
+}
+
+/// Sends a code. A code without a recipient is generated and counted like any other. If too many were requested
+/// recently, the previous code stays valid and the user stays on its page.
+pub(super) async fn send(
+    context: &RunContext<'_>,
+    settings: EmailCodeAuthentication,
+    proof: CodePurpose<'_>,
+    to: Option<(&UserRecord, &EmailAddress)>,
+) -> Result<Result<(), FieldErrors>, AppError> {
+    let ports = &context.app.ports;
+    let subject = context.subject();
+    limits::count_step(ports, context.origin, context.progress.run).await?;
+    let servers = context.config().general.mail.as_ref().ok_or_else(task_changed)?;
+    let mut random = [0; 16];
+    ports.entropy.fill(&mut random);
+    let code = EmailCodeText::made_of(random, settings.digits);
+    let mail = match to {
+        Some((record, address)) => {
+            let language = context.progress.language.as_ref();
+            let recipient = notify::EmailRecipient { record, address: address.clone(), language };
+            Some(notify::code(
+                ports,
+                servers,
+                recipient,
+                proof.template(),
+                context.task_name(language),
+                &code,
+            )?)
+        }
+        None => None,
+    };
+    let secret = secret(context, &code, proof)?;
+    let new = Box::new(NewEmailCode { subject, secret, life: settings.life, mail });
+    let detail = Some(ports.seal_detail(&context.note())?);
+    let send = if context.has_own_messages() { Action::SendMailCodeAfterProof } else { Action::SendMailCode };
+    match ports.commit_with(Actor::Anonymous, send(new), detail).await {
+        Ok(_) => Ok(Ok(())),
+        Err(failure) if failure.code == ErrorCode::Locked => {
+            let mut problems = FieldErrors::default();
+            problems.add("", text::too_many_codes(failure.until.map(|until| until.since(ports.now()))));
+            Ok(Err(problems))
+        }
+        Err(failure) => Err(failure),
+    }
+}
+
+/// Checks the typed code and spends it.
+pub(super) async fn take(
+    context: &RunContext<'_>,
+    settings: EmailCodeAuthentication,
+    proof: CodePurpose<'_>,
+    form: &FormData,
+) -> Result<StepResult, AppError> {
+    let Some(typed) = EmailCodeText::parse(form.text("code").unwrap_or(""), settings.digits) else {
+        let mut problems = FieldErrors::default();
+        problems.add("code", text::not_a_code(settings.digits));
+        return Ok(StepResult::retry(problems));
+    };
+    let by = match context.has_own_messages() {
+        true => |subject, secret| Action::SpendMailCodeAfterProof { subject, secret },
+        false => |subject, secret| Action::SpendMailCode { subject, secret },
+    };
+    let code = secret(context, &typed, proof)?;
+    spend(context, "code", text::WRONG_CODE, code, Some(GuessableMethod::EmailCode), by).await
+}
+
+/// The keyed hash under which a code is stored. The same digits give another hash in another run.
+fn secret(
+    context: &RunContext<'_>,
+    code: &EmailCodeText,
+    proof: CodePurpose<'_>,
+) -> Result<KeyedHash, VaultError> {
+    let run = context.progress.run;
+    let subject = context.subject();
+    let mark = proof.mark();
+    let data = [run.as_bytes().as_slice(), &subject.0, code.expose().as_bytes(), mark.as_bytes()].concat();
+    context.app.ports.vault.keyed_hash(KeyPurpose::MailCode, &Zeroizing::new(data))
+}
+
+/// Reads the user's profile, if the code may go to their private address.
+async fn held(context: &RunContext<'_>, to: CodeAddress) -> Result<StoredProfile, AppError> {
+    match to {
+        CodeAddress::Directory => Ok(StoredProfile::Empty),
+        CodeAddress::Private | CodeAddress::PrivateOrDirectory => stored(context).await,
+    }
+}
+
+/// The user and the address that get the code. None for an unknown name or a user without such an address.
+async fn recipient(
+    context: &RunContext<'_>,
+    to: CodeAddress,
+    private: Option<EmailAddress>,
+) -> Result<Option<(UserRecord, EmailAddress)>, AppError> {
+    let Some(user) = context.user() else { return Ok(None) };
+    let record = context.directory(user).await?.read(user).await?;
+    let address = match to {
+        CodeAddress::Private => private,
+        CodeAddress::Directory | CodeAddress::PrivateOrDirectory => {
+            private.or_else(|| notify::address(&record))
+        }
+    };
+    Ok(address.map(|address| (record, address)))
+}

@@ -1,0 +1,337 @@
+//! The ways into an account: the smallest sets of things with which an attacker can set a user's password, from the configuration alone.
+//!
+//! Invariant: where users differ or the configuration leaves something open, the analysis takes the case that is easier to attack.
+
+mod attack;
+mod classification;
+mod linked_accounts;
+pub mod review;
+mod routing;
+mod unknown;
+mod user_class;
+mod victim;
+
+use self::attack::{AttackGoal, AttackScenario, AttackStep};
+use self::routing::{AssignmentSearch, PolicyAssignment};
+use self::user_class::{ClassTraits, UserClass};
+use self::victim::Victim;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::PolicyId;
+use passquorum_domain::types::time::Timestamp;
+use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Something of the user's, or of the organisation's, that an attacker may get hold of.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum AttackAsset {
+    Password,
+    Answers,
+    Mailbox,
+    PhoneNumber,
+    RecoveryCodes,
+    OutsideAccount,
+    /// It has every app, passkey and token of the user.
+    Device,
+    Operator,
+    PolicyAdministrator,
+}
+
+impl AttackAsset {
+    const ALL: [Self; 9] = [
+        Self::Password,
+        Self::Answers,
+        Self::Mailbox,
+        Self::PhoneNumber,
+        Self::RecoveryCodes,
+        Self::OutsideAccount,
+        Self::Device,
+        Self::Operator,
+        Self::PolicyAdministrator,
+    ];
+
+    /// How hard it is to get. It only orders the ways.
+    fn cost(self) -> u32 {
+        match self {
+            Self::Password | Self::Answers => 1,
+            Self::Mailbox | Self::PhoneNumber => 2,
+            Self::RecoveryCodes
+            | Self::OutsideAccount
+            | Self::Device
+            | Self::Operator
+            | Self::PolicyAdministrator => 3,
+        }
+    }
+
+    fn words(self) -> &'static str {
+        match self {
+            Self::Password => "the password",
+            Self::Answers => "the answers",
+            Self::Mailbox => "the mailbox",
+            Self::PhoneNumber => "the phone number",
+            Self::RecoveryCodes => "the recovery codes",
+            Self::OutsideAccount => "the account at an identity provider",
+            Self::Device => "the device",
+            Self::Operator => "one operator",
+            Self::PolicyAdministrator => "one policy administrator",
+        }
+    }
+}
+
+/// The kind of user whose account is attacked.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+pub struct AccountKind {
+    /// Protected accounts without a role count as users: no way into them is easier.
+    pub staff: bool,
+    /// Whether the user has a usable credential, or the attribute that an accepted outside factor reads.
+    pub has_factor: bool,
+}
+
+impl AccountKind {
+    fn words(self) -> &'static str {
+        match (self.staff, self.has_factor) {
+            (false, false) => "users without a factor",
+            (false, true) => "users with a factor",
+            (true, false) => "staff without a factor",
+            (true, true) => "staff with a factor",
+        }
+    }
+}
+
+#[derive(Debug, Clone, Serialize)]
+pub struct AttackPath {
+    /// No smaller set is enough.
+    pub needs: BTreeSet<AttackAsset>,
+    /// What the attacker does, in order.
+    pub steps: Vec<String>,
+    /// Whether a sound policy would not have it.
+    pub weak: bool,
+    /// The policy of a namesake whose new password reaches the account as a connected system. `needs` and `steps` are about them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub through: Option<String>,
+}
+
+impl AttackPath {
+    fn cost(&self) -> u32 {
+        self.needs.iter().map(|asset| asset.cost()).sum()
+    }
+
+    fn words(&self) -> String {
+        let needs: Vec<_> = self.needs.iter().map(|asset| asset.words()).collect();
+        let owner = self.through.as_ref().map(|policy| format!(" of a namesake in the policy {policy}"));
+        format!("{}{} ({})", needs.join(" and "), owner.unwrap_or_default(), self.steps.join(", then "))
+    }
+}
+
+#[derive(Debug, Clone, Serialize)]
+pub struct AccountAttackPaths {
+    #[serde(flatten)]
+    pub account: AccountKind,
+    /// The weakest first.
+    pub ways: Vec<AttackPath>,
+}
+
+#[derive(Debug, Clone, Serialize)]
+pub struct PolicyAudit {
+    pub id: PolicyId,
+    pub name: String,
+    pub accounts: Vec<AccountAttackPaths>,
+    /// The workflows with scripts or commands, whose effect is not known.
+    pub unknown: Vec<String>,
+    /// What else the configuration does not show, each as a clause that follows "It is unknown".
+    pub unknown_settings: Vec<String>,
+}
+
+impl PolicyAudit {
+    #[must_use]
+    pub fn has_unknown(&self) -> bool {
+        !self.unknown.is_empty() || !self.unknown_settings.is_empty()
+    }
+
+    #[must_use]
+    pub fn has_weak_way(&self) -> bool {
+        self.accounts.iter().flat_map(|account| &account.ways).any(|way| way.weak)
+    }
+
+    /// One sentence for each kind of account, and then what is unknown.
+    #[must_use]
+    pub fn sentences(&self) -> Vec<String> {
+        let sentence = |AccountAttackPaths { account, ways }: &AccountAttackPaths| {
+            let marked = |way: &AttackPath| {
+                if way.weak { format!("{}, which is weak", way.words()) } else { way.words() }
+            };
+            match ways.iter().map(marked).collect::<Vec<_>>().as_slice() {
+                [] if self.has_unknown() => {
+                    format!("For {}, it is unknown whether a way leads to a new password.", account.words())
+                }
+                [] => format!("For {}, no way leads to a new password.", account.words()),
+                ways => format!("For {}, an attacker needs {}.", account.words(), ways.join("; or ")),
+            }
+        };
+        let unknown = (!self.unknown.is_empty()).then(|| {
+            format!(
+                "Scripts and commands count as unknown. They may open or close ways in: {}.",
+                self.unknown.join(", ")
+            )
+        });
+        let settings = self.unknown_settings.iter().map(|clause| format!("It is unknown {clause}."));
+        self.accounts.iter().map(sentence).chain(unknown).chain(settings).collect()
+    }
+}
+
+/// The analysis of one configuration. Its methods take policies of that configuration.
+pub struct AttackPathAnalysis<'c> {
+    config: &'c RealmConfig,
+    level: FeatureLevel,
+    now: Timestamp,
+    cache: BTreeMap<AttackPathQuery, Vec<AttackPath>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct AttackPathQuery {
+    policy: PolicyId,
+    traits: ClassTraits,
+    has_factor: bool,
+    goal: AttackGoal,
+}
+
+impl<'c> AttackPathAnalysis<'c> {
+    #[must_use]
+    pub fn new(config: &'c RealmConfig, level: FeatureLevel, now: Timestamp) -> Self {
+        Self { config, level, now, cache: BTreeMap::new() }
+    }
+
+    /// The ways into each kind of account that the policy may serve, and what is unknown.
+    pub fn audit(&mut self, policy: &ManagementPolicy) -> PolicyAudit {
+        let serves_staff = !self.served_staff(policy).is_empty();
+        let kinds = [false, true].into_iter().filter(|staff| !staff || serves_staff);
+        let kinds = kinds.flat_map(|staff| [false, true].map(|has_factor| AccountKind { staff, has_factor }));
+        let accounts =
+            kinds.map(|account| AccountAttackPaths { account, ways: self.ways(policy, account) }).collect();
+        PolicyAudit {
+            id: policy.id,
+            name: policy.name.clone(),
+            accounts,
+            unknown: unknown::workflows(policy),
+            unknown_settings: unknown::settings(self.config, policy),
+        }
+    }
+
+    /// The ways into a user of this kind whom this policy serves, the weakest first. Each works for some such user.
+    pub fn ways(&mut self, policy: &ManagementPolicy, account: AccountKind) -> Vec<AttackPath> {
+        let classes = if account.staff { self.served_staff(policy) } else { vec![ClassTraits::default()] };
+        let ways = classes.into_iter().flat_map(|traits| self.class_ways(policy, traits, account.has_factor));
+        keep_minimal(ways.collect())
+    }
+
+    /// The staff who get past the earlier policies to this one.
+    fn served_staff(&self, policy: &ManagementPolicy) -> Vec<ClassTraits> {
+        let mut served = Vec::new();
+        let mut search = AssignmentSearch::default();
+        for class in UserClass::staff(self.config) {
+            let traits = class.traits(self.config);
+            let placement = PolicyAssignment { config: self.config, policy: Some(policy), traits };
+            if !served.contains(&traits) && search.finds(&class, &[placement]).unwrap_or(true) {
+                served.push(traits);
+            }
+        }
+        served
+    }
+
+    fn class_ways(
+        &mut self,
+        policy: &ManagementPolicy,
+        traits: ClassTraits,
+        has_factor: bool,
+    ) -> Vec<AttackPath> {
+        let query = AttackPathQuery { policy: policy.id, traits, has_factor, goal: AttackGoal::Reset };
+        let mut ways = self.direct_ways(policy, query);
+        if !traits.is_privileged {
+            for source in linked_accounts::source_policies(self.config, policy) {
+                ways.extend(self.namesake_ways(source));
+            }
+        }
+        keep_minimal(ways)
+    }
+
+    /// The namesake may be of any kind, whatever the owner of the account has registered.
+    fn namesake_ways(&mut self, source: &ManagementPolicy) -> Vec<AttackPath> {
+        let mut ways = Vec::new();
+        for traits in std::iter::once(ClassTraits::default()).chain(self.served_staff(source)) {
+            for has_factor in [false, true] {
+                let query =
+                    AttackPathQuery { policy: source.id, traits, has_factor, goal: AttackGoal::Deliver };
+                ways.extend(self.direct_ways(source, query));
+            }
+        }
+        for way in &mut ways {
+            way.through = Some(source.name.clone());
+            // Both accounts are meant to have one password.
+            way.weak &= way.needs.iter().ne([&AttackAsset::Password]);
+        }
+        ways
+    }
+
+    fn direct_ways(&mut self, policy: &ManagementPolicy, query: AttackPathQuery) -> Vec<AttackPath> {
+        let Self { config, level, now, .. } = *self;
+        let compute = || {
+            let workflows = attack::plan_workflows(config, policy, level, now);
+            let victims = Victim::cases(config, policy, query.traits, query.has_factor);
+            let attacks = victims.into_iter().map(|victim| AttackScenario {
+                config,
+                policy,
+                level,
+                goal: query.goal,
+                victim,
+                workflows: &workflows,
+            });
+            find_ways(&attacks.collect::<Vec<_>>(), query)
+        };
+        self.cache.entry(query).or_insert_with(compute).clone()
+    }
+}
+
+fn find_ways(attacks: &[AttackScenario<'_>], query: AttackPathQuery) -> Vec<AttackPath> {
+    let subset = |bits: u32| {
+        (0..).zip(AttackAsset::ALL).filter(|(bit, _)| bits >> bit & 1 == 1).map(|(_, asset)| asset).collect()
+    };
+    let mut sets: Vec<BTreeSet<AttackAsset>> = (1..1 << AttackAsset::ALL.len()).map(subset).collect();
+    sets.sort_by_key(BTreeSet::len);
+    let mut ways: Vec<AttackPath> = Vec::new();
+    for needs in sets {
+        if !ways.iter().any(|way| way.needs.is_subset(&needs))
+            && let Some(steps) = attacks.iter().find_map(|attack| attack.with(&needs))
+        {
+            // A user's first factor has to rest on something, and the password is all that they have.
+            let is_first_registration = !query.traits.is_privileged
+                && !query.has_factor
+                && needs.iter().eq([&AttackAsset::Password])
+                && steps.iter().any(AttackStep::registers_factor);
+            let is_guessable = needs.iter().all(|asset| {
+                matches!(asset, AttackAsset::Password | AttackAsset::Answers | AttackAsset::Mailbox)
+            });
+            let steps = steps.iter().map(ToString::to_string).collect();
+            ways.push(AttackPath {
+                needs,
+                steps,
+                weak: is_guessable && !is_first_registration,
+                through: None,
+            });
+        }
+    }
+    ways
+}
+
+/// Puts the weakest first, and drops each way that needs all that another one needs.
+fn keep_minimal(mut ways: Vec<AttackPath>) -> Vec<AttackPath> {
+    ways.sort_by_key(AttackPath::cost);
+    let mut minimal: Vec<AttackPath> = Vec::new();
+    for way in ways {
+        if !minimal.iter().any(|kept| kept.through == way.through && kept.needs.is_subset(&way.needs)) {
+            minimal.push(way);
+        }
+    }
+    minimal
+}

@@ -1,0 +1,430 @@
+//! Plays an attacker with some assets through a policy's workflows and its helpdesk.
+//!
+//! It mirrors the guard (`methods/guard.rs`) and the choice of methods. A property test compares it with the engine. It assumes that
+//! the user has answers and an email address, and that the guard does not insist on a passkey.
+
+use super::AttackAsset;
+use super::victim::Victim;
+use crate::methods::credential_of;
+use crate::run::after_passcode;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::factors::MessageChannel;
+use passquorum_domain::email::NoticeRecipients;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::helpdesk::{CallerCheck, CallerQuestions, HelpdeskTask};
+use passquorum_domain::policy::workflow::{
+    Activity, AuthenticationMethod, AuthenticationMethods, CodeAddress, Factor, MethodStrength,
+    ProofRequirement, RegistrableMethod, RegistrationGoal,
+};
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::time::Timestamp;
+use std::collections::BTreeSet;
+use std::fmt;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum AttackGoal {
+    Reset,
+    /// A password that goes to the user's connected systems. A change does that too, also of a temporary password.
+    Deliver,
+}
+
+/// What an attacker gets on the way.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum AttackGain {
+    /// A method of their own on the user's account.
+    RegisteredMethod(RegistrableMethod),
+    Passcode,
+    SeenAnswers,
+    DemandedQuestions,
+    /// The user has no credential any more. It alone can close a way, so the attacker takes the gains above first.
+    NoCredentials,
+    Password(AttackGoal),
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct AttackStep<'c> {
+    gain: AttackGain,
+    venue: AttackSurface<'c>,
+}
+
+#[derive(Clone, Copy)]
+enum AttackSurface<'c> {
+    Workflow(&'c str),
+    Helpdesk,
+    EditedPolicy,
+}
+
+impl AttackStep<'_> {
+    pub(super) fn registers_factor(&self) -> bool {
+        matches!(self.gain, AttackGain::RegisteredMethod(what) if what.credential().is_some())
+    }
+}
+
+impl fmt::Display for AttackStep<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self.gain {
+            AttackGain::RegisteredMethod(RegistrableMethod::Passkey) => "register a passkey",
+            AttackGain::RegisteredMethod(RegistrableMethod::App) => "register an app",
+            AttackGain::RegisteredMethod(RegistrableMethod::Phone) => "register a phone number",
+            AttackGain::RegisteredMethod(RegistrableMethod::RecoveryCodes) => "create recovery codes",
+            AttackGain::RegisteredMethod(RegistrableMethod::PrivateAddress) => "register an email address",
+            AttackGain::RegisteredMethod(RegistrableMethod::Questions) => "choose new answers",
+            AttackGain::Passcode => "get a passcode",
+            AttackGain::SeenAnswers => "see the answers",
+            AttackGain::NoCredentials => "remove all methods",
+            AttackGain::DemandedQuestions => "require new questions",
+            AttackGain::Password(AttackGoal::Reset) => "reset",
+            AttackGain::Password(AttackGoal::Deliver) => "set a password",
+        })?;
+        match self.venue {
+            AttackSurface::Workflow(workflow) => write!(f, " in {workflow}"),
+            AttackSurface::Helpdesk => f.write_str(" at the helpdesk"),
+            AttackSurface::EditedPolicy => f.write_str(" after a change of the policy"),
+        }
+    }
+}
+
+pub(super) struct PlannedWorkflow {
+    name: String,
+    notices: NoticeRecipients,
+    steps: Vec<Activity>,
+}
+
+pub(super) fn plan_workflows(
+    config: &RealmConfig,
+    policy: &ManagementPolicy,
+    level: FeatureLevel,
+    now: Timestamp,
+) -> Vec<PlannedWorkflow> {
+    let enabled = policy.workflows.iter().filter(|workflow| workflow.enabled);
+    let planned = enabled.map(|workflow| PlannedWorkflow {
+        name: workflow.name.clone(),
+        notices: workflow.notices.unwrap_or(policy.notices),
+        steps: after_passcode::steps(config, policy, workflow, level, now),
+    });
+    planned.collect()
+}
+
+pub(super) struct AttackScenario<'c> {
+    pub(super) config: &'c RealmConfig,
+    pub(super) policy: &'c ManagementPolicy,
+    pub(super) level: FeatureLevel,
+    pub(super) goal: AttackGoal,
+    pub(super) victim: Victim,
+    pub(super) workflows: &'c [PlannedWorkflow],
+}
+
+/// An attacker in the middle of an attack.
+struct AttackerState<'a> {
+    assets: &'a BTreeSet<AttackAsset>,
+    gains: BTreeSet<AttackGain>,
+}
+
+impl AttackerState<'_> {
+    fn holds(&self, asset: AttackAsset) -> bool {
+        self.assets.contains(&asset)
+    }
+
+    fn owns(&self, what: RegistrableMethod) -> bool {
+        self.gains.contains(&AttackGain::RegisteredMethod(what))
+    }
+
+    fn has_removed_credentials(&self) -> bool {
+        self.gains.contains(&AttackGain::NoCredentials)
+    }
+}
+
+impl<'c> AttackScenario<'c> {
+    /// The steps by which these assets lead to a new password, without any that the attacker could do without.
+    pub(super) fn with(&self, assets: &BTreeSet<AttackAsset>) -> Option<Vec<AttackStep<'c>>> {
+        // They choose the proofs, the limits on guesses and the tasks of the helpdesk.
+        if assets.contains(&AttackAsset::PolicyAdministrator) {
+            let step =
+                AttackStep { gain: AttackGain::Password(self.goal), venue: AttackSurface::EditedPolicy };
+            return self.config.is_delegated(self.policy.id).then(|| vec![step]);
+        }
+        let mut steps = self.search(assets, &|_| true)?;
+        for spared in steps.clone().into_iter().rev() {
+            let is_allowed = |gain| gain != spared.gain && steps.iter().any(|step| step.gain == gain);
+            steps = self.search(assets, &is_allowed).unwrap_or(steps);
+        }
+        Some(steps)
+    }
+
+    /// Takes one gain at a time, and the password as soon as it can be had.
+    fn search(
+        &self,
+        assets: &BTreeSet<AttackAsset>,
+        is_allowed: &dyn Fn(AttackGain) -> bool,
+    ) -> Option<Vec<AttackStep<'c>>> {
+        let password = AttackGain::Password(self.goal);
+        let mut attacker = AttackerState { assets, gains: BTreeSet::new() };
+        let mut steps = Vec::new();
+        while !attacker.gains.contains(&password) {
+            let of_workflows = self.workflows.iter().flat_map(|workflow| {
+                let venue = AttackSurface::Workflow(&workflow.name);
+                self.in_workflow(&attacker, workflow).into_iter().map(move |gain| AttackStep { gain, venue })
+            });
+            let at_helpdesk = self
+                .at_helpdesk(&attacker)
+                .into_iter()
+                .map(|gain| AttackStep { gain, venue: AttackSurface::Helpdesk });
+            let possible = of_workflows
+                .chain(at_helpdesk)
+                .filter(|step| is_allowed(step.gain) && !attacker.gains.contains(&step.gain));
+            let next = possible.min_by_key(|step| (step.gain != password, step.gain))?;
+            attacker.gains.insert(next.gain);
+            steps.push(next);
+        }
+        Some(steps)
+    }
+
+    fn in_workflow(&self, attacker: &AttackerState<'_>, workflow: &PlannedWorkflow) -> Vec<AttackGain> {
+        let mut gains = Vec::new();
+        let mut has_passcode = false;
+        let passes_guard = self.passes_guard(attacker);
+        for activity in &workflow.steps {
+            let may_register = has_passcode || passes_guard;
+            if may_register
+                && attacker.gains.contains(&AttackGain::DemandedQuestions)
+                && activity.traits().follows_new_questions
+            {
+                gains.push(AttackGain::RegisteredMethod(RegistrableMethod::Questions));
+            }
+            let passes = match activity {
+                Activity::AuthenticateWithPassword(_) => attacker.holds(AttackAsset::Password),
+                Activity::ChangePassword(_) => {
+                    let delivers = self.goal == AttackGoal::Deliver && attacker.holds(AttackAsset::Password);
+                    gains.extend(delivers.then_some(AttackGain::Password(self.goal)));
+                    attacker.holds(AttackAsset::Password)
+                }
+                Activity::AuthenticateWithQuestions(_) => knows_answers(attacker),
+                Activity::AuthenticateWithMailCode(code) => gets_email(attacker, code.to),
+                Activity::AuthenticateWithFactor(settings) => self.passes_factor(attacker, &settings.factor),
+                Activity::AuthenticationMethods(methods) => self.passes_choice(attacker, methods),
+                Activity::AuthenticateWithPasscode(_) => {
+                    has_passcode = attacker.gains.contains(&AttackGain::Passcode);
+                    has_passcode
+                }
+                Activity::EditProfile(settings) => {
+                    gains.extend(
+                        may_register.then_some(AttackGain::RegisteredMethod(RegistrableMethod::Questions)),
+                    );
+                    may_register || settings.only_when_out_of_date
+                }
+                Activity::RegisterPrivateAddress(_) => {
+                    gains.extend(
+                        may_register
+                            .then_some(AttackGain::RegisteredMethod(RegistrableMethod::PrivateAddress)),
+                    );
+                    true
+                }
+                Activity::RegisterMethods(settings)
+                    if settings.goal == RegistrationGoal::MissingFactor && self.victim_has_any(attacker) =>
+                {
+                    true
+                }
+                Activity::RegisterMethods(settings) => {
+                    gains.extend(
+                        settings
+                            .offered
+                            .iter()
+                            .filter(|_| may_register)
+                            .map(|what| AttackGain::RegisteredMethod(*what)),
+                    );
+                    settings.goal == RegistrationGoal::Count || self.can_pass_list(attacker)
+                }
+                Activity::ResetPassword(_) => {
+                    gains.extend(
+                        self.allows_reset(workflow.notices).then_some(AttackGain::Password(self.goal)),
+                    );
+                    false
+                }
+                Activity::UnlockAccount(_)
+                | Activity::EnableAccount(_)
+                | Activity::AcceptAgreement(_)
+                | Activity::RestartOnError(_)
+                | Activity::Captcha(_)
+                | Activity::SubscribeToNotifications(_)
+                | Activity::Custom(_) => true,
+                Activity::AuthenticateWithPolicyMethods(_) | Activity::RegisterPolicyMethods(_) => false,
+            };
+            if !passes {
+                break;
+            }
+        }
+        gains
+    }
+
+    fn at_helpdesk(&self, attacker: &AttackerState<'_>) -> Vec<AttackGain> {
+        let helpdesk = &self.policy.helpdesk;
+        if !attacker.holds(AttackAsset::Operator) || self.victim.traits.is_privileged {
+            return Vec::new();
+        }
+        let asked = helpdesk.verification.filter(|asked| asked.questions > 0 && self.policy.uses_questions());
+        let seen = asked.filter(|asked| asked.how == CallerCheck::OperatorSees);
+        let is_verified = helpdesk.verification.is_none()
+            || helpdesk.another_way
+            || seen.is_some()
+            || (asked.is_some() && knows_answers(attacker))
+            || self.policy.caller_factors().any(|factor| self.passes_factor(attacker, factor));
+        let may = |task| {
+            let mut places =
+                std::iter::once(None).chain(helpdesk.workflows.iter().map(|workflow| Some(workflow.id)));
+            is_verified && places.any(|within| helpdesk.permits(task, within))
+        };
+        let password = self.allows_reset(self.policy.notices).then_some(AttackGain::Password(self.goal));
+        let has_credentials = !self.victim.registered.is_empty() && !attacker.has_removed_credentials();
+        let of_tasks =
+            HelpdeskTask::ALL.into_iter().filter(|task| may(*task)).filter_map(|task| match task {
+                HelpdeskTask::ResetPassword => password,
+                HelpdeskTask::SendFirstPasswordLink => {
+                    password.filter(|_| self.policy.first_password.enabled && !has_credentials)
+                }
+                HelpdeskTask::AssignPasscode => Some(AttackGain::Passcode),
+                HelpdeskTask::RemoveMethod => Some(AttackGain::NoCredentials),
+                HelpdeskTask::EnforceUpdate => Some(AttackGain::DemandedQuestions),
+                HelpdeskTask::UnlockProfile
+                | HelpdeskTask::ForceChange
+                | HelpdeskTask::UnlockAccount
+                | HelpdeskTask::EnableAccount => None,
+            });
+        let sees_answers = seen.is_some_and(|seen| seen.from != CallerQuestions::Helpdesk);
+        of_tasks.chain(sees_answers.then_some(AttackGain::SeenAnswers)).collect()
+    }
+
+    fn allows_reset(&self, notices: NoticeRecipients) -> bool {
+        !self.policy.safeguards.require_notification || (self.config.general.mail.is_some() && notices.user)
+    }
+
+    fn victim_has(&self, attacker: &AttackerState<'_>, factor: &Factor) -> bool {
+        self.victim.outside.contains(factor)
+            || (self.victim.registered.contains(factor) && !attacker.has_removed_credentials())
+    }
+
+    fn victim_has_any(&self, attacker: &AttackerState<'_>) -> bool {
+        self.victim
+            .registered
+            .iter()
+            .chain(&self.victim.outside)
+            .any(|factor| self.victim_has(attacker, factor))
+    }
+
+    /// Whether the attacker has registered this factor themselves.
+    fn has_registered(&self, attacker: &AttackerState<'_>, factor: &Factor) -> bool {
+        let Some(kind) = credential_of(factor, &self.config.general.factors) else { return false };
+        attacker
+            .gains
+            .iter()
+            .any(|gain| matches!(gain, AttackGain::RegisteredMethod(what) if what.credential() == Some(kind)))
+    }
+
+    /// As `methods/factor_status.rs` decides it. Below level 9 the realm cannot record that a user had a factor.
+    fn never_had_factor(&self, attacker: &AttackerState<'_>) -> bool {
+        let is_forgotten = attacker.has_removed_credentials() && self.level < FeatureLevel::NINTH;
+        self.victim.outside.is_empty() && (self.victim.registered.is_empty() || is_forgotten)
+    }
+
+    /// Whether the attacker may change the user's methods without a passcode.
+    fn passes_guard(&self, attacker: &AttackerState<'_>) -> bool {
+        let Victim { traits, registered, outside } = &self.victim;
+        let needs_passcode =
+            traits.needs_second_factor && self.config.general.factors.staff.first_factor_needs_passcode;
+        (self.never_had_factor(attacker) && !needs_passcode)
+            || attacker
+                .gains
+                .iter()
+                .any(|gain| matches!(gain, AttackGain::RegisteredMethod(what) if what.credential().is_some()))
+            || registered.iter().chain(outside).any(|factor| self.passes_factor(attacker, factor))
+    }
+
+    fn passes_factor(&self, attacker: &AttackerState<'_>, factor: &Factor) -> bool {
+        let is_stolen = match factor {
+            Factor::Provider(_) if self.is_by_phone(factor) => attacker.holds(AttackAsset::PhoneNumber),
+            Factor::App | Factor::Passkey | Factor::Radius | Factor::Provider(_) => {
+                attacker.holds(AttackAsset::Device)
+            }
+            Factor::RecoveryCode => attacker.holds(AttackAsset::RecoveryCodes),
+            Factor::Identity(name) => {
+                let takes_password =
+                    self.config.general.factors.issuer(name).is_some_and(|issuer| issuer.lacks_assurance());
+                attacker.holds(AttackAsset::OutsideAccount)
+                    || (takes_password && attacker.holds(AttackAsset::Password))
+            }
+        };
+        (is_stolen && self.victim_has(attacker, factor)) || self.has_registered(attacker, factor)
+    }
+
+    fn is_by_phone(&self, factor: &Factor) -> bool {
+        let Factor::Provider(name) = factor else { return false };
+        self.config
+            .general
+            .factors
+            .provider(name)
+            .is_some_and(|provider| provider.channel != MessageChannel::Push)
+    }
+
+    fn passes_choice(&self, attacker: &AttackerState<'_>, choice: &AuthenticationMethods) -> bool {
+        let passes = |method: &AuthenticationMethod| match method {
+            AuthenticationMethod::Questions(_) => knows_answers(attacker),
+            AuthenticationMethod::Password(_) => attacker.holds(AttackAsset::Password),
+            AuthenticationMethod::MailCode(code) => gets_email(attacker, code.to),
+            AuthenticationMethod::Factor(factor) => self.passes_factor(attacker, factor),
+        };
+        if !choice.questions_fade {
+            return self.meets(choice, passes);
+        }
+        if self
+            .meets(choice, |method| !matches!(method, AuthenticationMethod::Questions(_)) && passes(method))
+        {
+            return true;
+        }
+        // The attacker can register after the answers, so their own factor does not fade them.
+        let answers_suffice =
+            choice.questions_suffice && self.stricter_needs(choice).is_none() && knows_answers(attacker);
+        self.never_had_factor(attacker)
+            && (answers_suffice || self.meets(choice, |method| method.factor().is_none() && passes(method)))
+    }
+
+    /// Whether the account has enough methods for the policy's list, whoever holds them.
+    fn can_pass_list(&self, attacker: &AttackerState<'_>) -> bool {
+        let exists =
+            |factor: &Factor| self.victim_has(attacker, factor) || self.has_registered(attacker, factor);
+        self.policy
+            .method_choice()
+            .is_none_or(|choice| self.meets(&choice, |method| method.factor().is_none_or(exists)))
+    }
+
+    fn stricter_needs(&self, choice: &AuthenticationMethods) -> Option<ProofRequirement> {
+        let privileged = choice.privileged.as_ref()?;
+        let traits = self.victim.traits;
+        let applies =
+            traits.is_privileged || (traits.is_in_privileged_group && !privileged.groups.is_empty());
+        applies.then(|| choice.needs.and(privileged.needs))
+    }
+
+    /// Whether the methods that count are enough. Text messages and calls count once.
+    fn meets(&self, choice: &AuthenticationMethods, counts: impl Fn(&AuthenticationMethod) -> bool) -> bool {
+        let mut passed: Vec<MethodStrength> = Vec::new();
+        let mut has_used_phone = false;
+        for method in &choice.offered {
+            let is_by_phone = method.factor().is_some_and(|factor| self.is_by_phone(factor));
+            if counts(method) && !(is_by_phone && std::mem::replace(&mut has_used_phone, true)) {
+                passed.push(method.strength());
+            }
+        }
+        self.stricter_needs(choice).unwrap_or(choice.needs).missing(&passed) == 0
+    }
+}
+
+fn knows_answers(attacker: &AttackerState<'_>) -> bool {
+    attacker.holds(AttackAsset::Answers)
+        || attacker.owns(RegistrableMethod::Questions)
+        || attacker.gains.contains(&AttackGain::SeenAnswers)
+}
+
+/// The mailbox at work is assumed to need more than the password.
+fn gets_email(attacker: &AttackerState<'_>, to: CodeAddress) -> bool {
+    attacker.holds(AttackAsset::Mailbox)
+        || (to != CodeAddress::Directory && attacker.owns(RegistrableMethod::PrivateAddress))
+}

@@ -1,0 +1,59 @@
+//! What may open a way into a policy's accounts, and cannot be judged from the configuration.
+
+use super::linked_accounts::source_policies;
+use super::user_class::claiming_issuers;
+use passquorum_domain::config::RealmConfig;
+use passquorum_domain::config::factors::ProviderParameter;
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::workflow::{Activity, Factor};
+use std::collections::BTreeSet;
+
+/// The names of the workflows with scripts or commands.
+pub(super) fn workflows(policy: &ManagementPolicy) -> Vec<String> {
+    let is_custom = |step: &Activity| matches!(step, Activity::Custom(_)) || step.around().is_some();
+    let own = policy.workflows.iter().filter(|one| one.enabled && one.activities.iter().any(is_custom));
+    let of_helpdesk = policy.helpdesk.workflows.iter().filter(|one| one.enabled && one.first.is_some());
+    own.map(|one| one.name.clone()).chain(of_helpdesk.map(|one| one.name.clone())).collect()
+}
+
+pub(super) fn settings(config: &RealmConfig, policy: &ManagementPolicy) -> Vec<String> {
+    let sources = source_policies(config, policy);
+    let factors = policy.factors().chain(sources.iter().flat_map(|source| source.factors()));
+    let factors = factors.chain(&config.general.factors.staff.second_factors);
+    let mut clauses: BTreeSet<_> = factors.filter_map(|factor| describe_factor(config, factor)).collect();
+    clauses.extend(sources.iter().filter(|source| !workflows(source).is_empty()).map(|source| {
+        format!(
+            "what the scripts and commands of the policy {} do, whose passwords reach these accounts",
+            source.name
+        )
+    }));
+    clauses.extend(claiming_issuers(config).map(|issuer| {
+        format!(
+            "who is staff by a claim of {}: until the realm remembers them, the ways of users apply",
+            issuer.label
+        )
+    }));
+    clauses.into_iter().collect()
+}
+
+fn describe_factor(config: &RealmConfig, factor: &Factor) -> Option<String> {
+    let settings = &config.general.factors;
+    match factor {
+        Factor::Radius => {
+            let accepts_unsigned =
+                settings.radius.as_ref()?.servers.iter().any(|server| server.accept_unsigned);
+            accepts_unsigned.then(|| "who can forge the unsigned responses of the RADIUS servers".to_owned())
+        }
+        // Active Directory lets users write their own phone numbers by default.
+        Factor::Provider(name) => {
+            let provider = settings.provider(name)?;
+            (provider.uses(ProviderParameter::To) && !provider.phone_attributes.is_empty()).then(|| {
+                format!(
+                    "whether a user's password can change the number that {} reads from the directory",
+                    provider.label
+                )
+            })
+        }
+        Factor::App | Factor::Passkey | Factor::RecoveryCode | Factor::Identity(_) => None,
+    }
+}

@@ -1,0 +1,80 @@
+//! The first policy of a realm: the default workflows, a question list and sensible rules. Administrators can change
+//! all of it on the Admin site. Passkeys take their address from the first node.
+
+use crate::ports::Ports;
+use passquorum_domain::authentication::lockout::LockoutSettings;
+use passquorum_domain::config::factors::FactorSettings;
+use passquorum_domain::config::{ConfigChange, RealmConfig};
+use passquorum_domain::policy::ManagementPolicy;
+use passquorum_domain::policy::methods::MethodList;
+use passquorum_domain::policy::password_rules::{ComplexityRule, LengthRule, PasswordRule};
+use passquorum_domain::policy::qa::QaPolicy;
+use passquorum_domain::policy::scope::UserScope;
+use passquorum_domain::policy::workflow::{Factor, Workflow};
+use passquorum_domain::ports::{Entropy, fresh_uuid};
+use passquorum_domain::types::address::SiteUrl;
+use passquorum_domain::types::ids::{PolicyId, QuestionId, WorkflowId};
+
+pub fn policy(name: &str, scope: UserScope, entropy: &dyn Entropy) -> ManagementPolicy {
+    ManagementPolicy {
+        id: PolicyId(fresh_uuid(entropy)),
+        name: name.to_owned(),
+        scope: vec![scope],
+        qa: QaPolicy::proposed(|| QuestionId(fresh_uuid(entropy))),
+        lockout: LockoutSettings::DEFAULT,
+        notices: passquorum_domain::email::NoticeRecipients::default(),
+        helpdesk: passquorum_domain::policy::helpdesk::HelpdeskPolicy::default(),
+        enforcement: passquorum_domain::policy::enforcement::EnforcementRules::default(),
+        methods: None,
+        safeguards: passquorum_domain::policy::safeguards::Safeguards::default(),
+        first_password: Default::default(),
+        connected_systems: Vec::new(),
+        password_rules: vec![
+            PasswordRule::Length(LengthRule { min: 10, max: 128 }),
+            PasswordRule::Complexity(ComplexityRule { min_kinds: 3, forbid_names: true }),
+        ],
+        workflows: Workflow::defaults(|| WorkflowId(fresh_uuid(entropy))),
+    }
+}
+
+/// The settings for factors, with the address of a node as that of the sites if they have none and passkeys work there.
+pub fn factors_at(config: &RealmConfig, site: Option<SiteUrl>) -> FactorSettings {
+    let present = &*config.general.factors;
+    let proposed = FactorSettings { sites: Vec::from_iter(site), ..present.clone() };
+    if present.sites.is_empty() && has_passkeys(&proposed) { proposed } else { present.clone() }
+}
+
+/// The same with the address that the realm's first node got from `init --site-url`.
+pub fn factors(ports: &Ports, config: &RealmConfig) -> FactorSettings {
+    let state = ports.consensus.local();
+    let first = state.instances().find(|instance| instance.is_active());
+    factors_at(config, first.and_then(|instance| instance.site_url.parse().ok()))
+}
+
+pub fn has_passkeys(factors: &FactorSettings) -> bool {
+    factors.available().contains(&Factor::Passkey)
+}
+
+/// The change that saves a policy, as the first of all if `is_first`. It saves `factors` too if the policy needs them for passkeys.
+pub fn change(
+    config: &RealmConfig,
+    policy: ManagementPolicy,
+    factors: FactorSettings,
+    is_first: bool,
+) -> ConfigChange {
+    let has_passkey =
+        policy.methods.iter().flat_map(MethodList::factors).any(|factor| *factor == Factor::Passkey);
+    let adds_site = has_passkey && factors != *config.general.factors;
+    if !adds_site && !is_first {
+        return ConfigChange::PutPolicy(Box::new(policy));
+    }
+    let mut next = config.clone();
+    if adds_site {
+        *next.general.factors = factors;
+    }
+    match next.policies.iter_mut().find(|present| present.id == policy.id) {
+        Some(present) => *present = policy,
+        None => next.policies.insert(if is_first { 0 } else { config.policies.len() }, policy),
+    }
+    ConfigChange::Replace(Box::new(next))
+}

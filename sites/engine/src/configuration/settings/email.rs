@@ -1,0 +1,147 @@
+//! How the realm sends mail, and where it sends its audit.
+
+use super::{Setting, SettingInput, SettingOption, explained, named, setting};
+
+pub const EMAIL_SETTINGS: &[Setting] = &[
+    setting("sender", "Sender", "The address that appears as the sender.", SettingInput::Line),
+    setting(
+        "sender_name",
+        "Sender's name",
+        "The name that appears next to the sender's address.",
+        SettingInput::Line,
+    ),
+    setting(
+        "administrators",
+        "Administrators",
+        "Notifications for administrators go to these addresses.",
+        SettingInput::Lines,
+    ),
+    setting(
+        "language",
+        "Language",
+        "The language of emails to users whose own language has no texts, such as en or de.",
+        SettingInput::Line,
+    ),
+];
+
+pub const SERVER_SETTINGS: &[Setting] = &[
+    setting("host", "Host", "A host name or an IP address.", SettingInput::Line),
+    setting("port", "Port", "Usually 25, 465 or 587.", SettingInput::Number),
+    setting(
+        "security",
+        "Protection",
+        "With STARTTLS the service sends nothing to a server that does not support it. Without protection, anyone on the network path can read and change emails.",
+        SettingInput::Choice(&[named("starttls", "STARTTLS"), named("tls", "TLS"), named("none", "None")]),
+    ),
+    TRUSTED_CAS,
+];
+
+/// The trusted certificate authorities, for a server that the nodes call.
+pub(super) const TRUSTED_CAS: Setting = setting(
+    "authorities",
+    "Trusted CAs",
+    "PEM certificates of the CAs that sign the server's certificate. Leave empty to use those that the node's operating system trusts.",
+    SettingInput::Block,
+);
+
+/// The account at a mail server.
+pub const SMTP_USER: Setting =
+    setting("user", "Account", "If the server requires one.", SettingInput::Custom);
+pub const SMTP_PASSWORD: Setting = setting("password", "Password", "", SettingInput::Custom);
+
+/// Where the realm gets OAuth tokens for a mail server that accepts no passwords.
+pub const TOKEN_URL: Setting = setting(
+    "token_url",
+    "Token URL",
+    "For servers that accept only OAuth tokens, such as Exchange Online: https://login.microsoftonline.com/TENANT/oauth2/v2.0/token. Enter the client secret as the account's password.",
+    SettingInput::Custom,
+);
+pub const OAUTH_CLIENT_ID: Setting = setting(
+    "client",
+    "Client ID",
+    "The ID of the application that you registered for this service.",
+    SettingInput::Custom,
+);
+pub const OAUTH_SCOPE: Setting =
+    setting("scope", "Scope", "Defaults to the scope of Exchange Online.", SettingInput::Custom);
+
+pub const WEBHOOK_SETTINGS: &[Setting] = &[
+    setting("name", "Name", "", SettingInput::Line),
+    WEBHOOK_URL,
+    SIGNING_SECRET,
+    TRUSTED_CAS,
+    setting("events", "Audit records to send", "", SettingInput::MultiChoice(EVENT_OPTIONS)),
+    setting(
+        "format",
+        "Format",
+        "Syslog, names and notes need a format other than the native one.",
+        SettingInput::Choice(FORMAT_OPTIONS),
+    ),
+    setting("details", "Personal data to send", "", SettingInput::MultiChoice(DETAIL_OPTIONS)),
+    setting(
+        "line_feed",
+        "End each syslog message with a line feed",
+        "For receivers that do not read the length before a message, such as a TCP input of Splunk.",
+        SettingInput::Checkbox,
+    ),
+    setting(
+        "token_url",
+        "Token URL",
+        "For receivers that need an OAuth token, such as Microsoft Sentinel. The leader gets it by client credentials.",
+        SettingInput::OptionalLine,
+    ),
+    setting("token_client", "Client ID for tokens", "", SettingInput::Line),
+    setting("token_scope", "Scope of tokens", "", SettingInput::Line),
+    WEBHOOK_CREDENTIAL,
+];
+
+pub const WEBHOOK_CREDENTIAL: Setting = setting(
+    "credential",
+    "Authorization header or client secret",
+    "The whole value of the header, such as Splunk TOKEN. With a token URL it is the client's secret instead. It is stored for these servers only.",
+    SettingInput::Custom,
+);
+
+pub const WEBHOOK_URL: Setting = setting(
+    "url",
+    "Address",
+    "It must start with https://, or with syslog+tls:// for a syslog server. Path and query may contain a token, so only administrators who may change them can see them.",
+    SettingInput::Custom,
+);
+
+pub const SIGNING_SECRET: Setting = setting(
+    "secret",
+    "Signing secret",
+    "The receiver must know the same secret: whsec_ and 24 to 64 random bytes in base64. Syslog needs none.",
+    SettingInput::Custom,
+);
+
+const FORMAT_OPTIONS: &[SettingOption] = &[
+    named("native", "Native: as the audit stores them"),
+    named("flat", "Flat JSON"),
+    named("ocsf-1.8", "OCSF 1.8"),
+    named("cef", "CEF"),
+];
+
+const DETAIL_OPTIONS: &[SettingOption] = &[
+    explained("person", "Send the user's name", "The logon name of the user whom a record concerns."),
+    explained(
+        "operator",
+        "Send the operator's name",
+        "The logon name of the operator or administrator who acted.",
+    ),
+    explained("note", "Send the note", "A note can hold names, network addresses and an operator's reason."),
+];
+
+const EVENT_OPTIONS: &[SettingOption] = &[
+    explained("sign-ins", "Sign-ins", "Includes refused sign-ins, and searches for users."),
+    explained(
+        "accounts",
+        "Passwords, accounts and profiles",
+        "What users and the helpdesk do, and how users prove who they are.",
+    ),
+    explained("lockouts", "Attempts and locks", "Each attempt that counts towards a lock."),
+    explained("configuration", "Configuration", "Includes API tokens."),
+    explained("nodes", "Nodes", "Includes keys, backups and upgrades."),
+    explained("everything", "Everything", "Includes labels, emails and daily tasks."),
+];

@@ -1,0 +1,186 @@
+//! Why a request failed: an error code, a text for the visitor and a cause for the log. The visitor's text never names a domain
+//! controller, a path or a secret.
+
+pub mod field_errors;
+mod status;
+
+use crate::locale::text;
+use crate::locale::{Message, MessageKey, Texts};
+use passquorum_domain::policy::qa::HashError;
+use passquorum_domain::ports::history::HistoryError;
+use passquorum_domain::ports::{
+    DirectoryError, DirectoryErrorKind, ExtensionError, ProposeError, ReadError, VaultError,
+};
+use passquorum_domain::state::audit::Site;
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::time::Timestamp;
+use serde::{Deserialize, Serialize};
+
+/// HTTP 503 Service Unavailable.
+const SERVICE_UNAVAILABLE: u16 = 503;
+
+/// Why a request failed. A node may send it to another node for its page, but without the cause.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct AppError {
+    pub code: ErrorCode,
+    /// The HTTP status, if it is not the usual one of the code.
+    pub status: Option<u16>,
+    /// What happened, for the visitor. If none, the visitor reads the usual text of the code.
+    pub message: Option<Message>,
+    /// When a lock ends.
+    pub until: Option<Timestamp>,
+    /// The path of the *try again* link, if trying again makes sense.
+    #[serde(skip)]
+    pub again: Option<&'static str>,
+    /// For the log only.
+    #[serde(skip)]
+    pub cause: Option<String>,
+}
+
+impl AppError {
+    #[must_use]
+    pub fn new(code: ErrorCode) -> Self {
+        Self { code, status: None, message: None, until: None, again: None, cause: None }
+    }
+
+    /// Shows the visitor this text instead of the usual one of the code.
+    #[must_use]
+    pub fn saying(mut self, message: impl Into<Message>) -> Self {
+        self.message = Some(message.into());
+        self
+    }
+
+    /// Uses this HTTP status instead of the usual one of the code.
+    #[must_use]
+    pub fn status(mut self, status: u16) -> Self {
+        self.status = Some(status);
+        self
+    }
+
+    /// Offers *try again* at this path.
+    #[must_use]
+    pub fn again(mut self, path: &'static str) -> Self {
+        self.again = Some(path);
+        self
+    }
+
+    /// Adds the cause, for the log.
+    #[must_use]
+    pub fn because(mut self, cause: impl std::fmt::Display) -> Self {
+        self.cause = Some(cause.to_string());
+        self
+    }
+
+    /// A failure that only a defect of the program or its environment can cause.
+    #[must_use]
+    pub fn internal(cause: impl std::fmt::Display) -> Self {
+        Self::new(ErrorCode::Internal).because(cause)
+    }
+
+    /// A request that cannot be understood.
+    #[must_use]
+    pub fn bad_input(message: impl Into<Message>) -> Self {
+        Self::new(ErrorCode::BadInput).saying(message)
+    }
+
+    /// What happened, for the visitor.
+    #[must_use]
+    pub fn what(&self) -> Message {
+        self.message.clone().unwrap_or_else(|| text::what_happened(self.code))
+    }
+
+    /// Translates the visitor's text.
+    pub fn said_in(mut self, texts: &Texts) -> Self {
+        self.message = self.message.map(|message| message.said_in(texts));
+        self
+    }
+
+    /// What the visitor of this site can do about it.
+    #[must_use]
+    pub fn remedy(&self, site: Site) -> Message {
+        text::what_to_do(self.code, site)
+    }
+}
+
+impl std::fmt::Display for AppError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}: {}", self.code, self.what())
+    }
+}
+
+impl std::error::Error for AppError {}
+
+impl From<ProposeError> for AppError {
+    fn from(error: ProposeError) -> Self {
+        let failure = Self::new(error.code()).because(&error);
+        match error {
+            ProposeError::Forbidden { voters } => {
+                failure.saying(text::NOT_THIS_NODE.with("nodes", voters.join(", ")))
+            }
+            _ => failure,
+        }
+    }
+}
+
+impl From<ReadError> for AppError {
+    fn from(error: ReadError) -> Self {
+        Self::new(error.code()).because(error)
+    }
+}
+
+impl From<VaultError> for AppError {
+    fn from(error: VaultError) -> Self {
+        let failure = Self::new(ErrorCode::Internal).because(error);
+        match error {
+            VaultError::NoKey => failure.status(SERVICE_UNAVAILABLE).saying(text::NODE_HOLDS_NO_KEY),
+            VaultError::DoesNotOpen => failure,
+        }
+    }
+}
+
+impl From<HashError> for AppError {
+    fn from(error: HashError) -> Self {
+        Self::internal(error)
+    }
+}
+
+impl From<DirectoryError> for AppError {
+    fn from(error: DirectoryError) -> Self {
+        let code = error.ad_code.map(|code| format!(" (code {code:#x})")).unwrap_or_default();
+        let shown = match error.reason {
+            // It is a user that was not found, not a page.
+            DirectoryErrorKind::NotFound => ErrorCode::DirectoryRefused,
+            reason => reason.code(),
+        };
+        Self::new(shown).because(format!("{error}{code}"))
+    }
+}
+
+impl From<HistoryError> for AppError {
+    fn from(error: HistoryError) -> Self {
+        Self::new(ErrorCode::HistoryUnavailable).because(error)
+    }
+}
+
+impl From<ExtensionError> for AppError {
+    fn from(error: ExtensionError) -> Self {
+        Self::new(error.code()).because(error)
+    }
+}
+
+impl From<Rejection> for AppError {
+    fn from(rejection: Rejection) -> Self {
+        let mut failure = Self::new(rejection.code()).because(&rejection);
+        if let Rejection::Locked { until } = rejection {
+            failure.until = Some(until);
+        }
+        if rejection == Rejection::MethodOff {
+            failure = failure.saying(MessageKey("method-off"));
+        }
+        if rejection == Rejection::NoRealm {
+            failure = failure.status(SERVICE_UNAVAILABLE);
+        }
+        failure
+    }
+}

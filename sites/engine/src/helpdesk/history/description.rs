@@ -1,0 +1,143 @@
+//! One sentence for an audit record. Events that concern users are translated; those of the cluster and the configuration are not.
+
+use super::names::{OperatorNames, role};
+use crate::locale::{Message, MessageKey};
+use crate::methods::credentials;
+use passquorum_domain::ports::history::HistoryEntry;
+use passquorum_domain::state::audit::{Actor, AuditEvent, EventOutcome, FlatRecord, Site};
+use passquorum_domain::state::ticket::TicketResult;
+
+pub struct EventDescription {
+    pub words: Message,
+    /// The kind of actor.
+    pub role: MessageKey,
+    /// Whether the words are English in every language.
+    pub is_english: bool,
+    /// Whether something failed, or its outcome is unknown.
+    pub is_trouble: bool,
+    /// The error code of a change that failed.
+    pub code: Option<String>,
+}
+
+/// The sentence for an entry. `flat` adds details while the window has the record. `threshold` is the number of attempts that locked then.
+pub fn sentence(
+    entry: &HistoryEntry,
+    flat: Option<&FlatRecord<'_>>,
+    names: &OperatorNames,
+    threshold: Option<u32>,
+) -> EventDescription {
+    let event = flat.map(|flat| &flat.record.event);
+    let who = names.who(&entry.actor);
+    let words =
+        change(entry).or_else(|| attempt(entry, flat, threshold)).map(|words| words.with("who", &who));
+    let words = words.or_else(|| other(entry, event, &who));
+    EventDescription {
+        role: role(&entry.actor),
+        is_english: words.is_none(),
+        words: words.unwrap_or_else(|| entry.text.clone().into()),
+        is_trouble: matches!(entry.outcome, EventOutcome::Failure | EventOutcome::Unknown),
+        code: match event {
+            Some(AuditEvent::TicketClosed(_, TicketResult::Failed { code })) => Some(code.clone()),
+            _ => None,
+        },
+    }
+}
+
+/// A change under a ticket.
+fn change(entry: &HistoryEntry) -> Option<Message> {
+    let (done, task) = match entry.event.as_str() {
+        "password.reset" => (MessageKey("did-reset"), MessageKey("to-reset")),
+        "password.change" => (MessageKey("did-change"), MessageKey("to-change")),
+        "password.connected" => (MessageKey("did-set-in-system"), MessageKey("to-set-in-system")),
+        "password.expire" => (MessageKey("did-force-change"), MessageKey("to-force-change")),
+        "account.unlock" => (MessageKey("did-unlock"), MessageKey("to-unlock")),
+        "account.enable" => (MessageKey("did-enable"), MessageKey("to-enable")),
+        "profile.write" => (MessageKey("did-save-questions"), MessageKey("to-save-questions")),
+        "profile.outdate" => (MessageKey("did-enforce-update"), MessageKey("to-enforce-update")),
+        "profile.remove" => (MessageKey("did-unregister"), MessageKey("to-unregister")),
+        "profile.address" => (MessageKey("did-change-address"), MessageKey("to-change-address")),
+        "workflow.command" | "workflow.helpdesk" => {
+            (MessageKey("did-run-workflow"), MessageKey("to-run-workflow"))
+        }
+        _ => return None,
+    };
+    let sentence = match entry.outcome {
+        EventOutcome::Success => done,
+        EventOutcome::Started => MessageKey("did-begin"),
+        EventOutcome::Failure => MessageKey("did-fail"),
+        EventOutcome::Unknown => MessageKey("did-perhaps"),
+    };
+    Some(sentence.with("task", Message::from(task)))
+}
+
+/// An attempt to prove an identity.
+fn attempt(entry: &HistoryEntry, flat: Option<&FlatRecord<'_>>, threshold: Option<u32>) -> Option<Message> {
+    entry.subject?;
+    let remaining = match flat.and_then(|flat| flat.opening).map(|opening| &opening.event) {
+        Some(AuditEvent::AttemptCounted { remaining }) => Some(*remaining),
+        _ => None,
+    };
+    let by_operator = matches!(entry.actor, Actor::Helpdesk(_));
+    let words: Message = match (entry.event.as_str(), entry.outcome) {
+        ("attempt.last", _) => MessageKey("attempt-locks").into(),
+        ("attempt.check", EventOutcome::Success) if by_operator => MessageKey("attempt-right-at-desk").into(),
+        ("attempt.check", EventOutcome::Success) => MessageKey("attempt-right").into(),
+        ("attempt.check", EventOutcome::Failure) => match (remaining, threshold) {
+            (Some(left), Some(all)) if left < all => {
+                MessageKey("attempt-wrong-used").with("used", all - left).with("all", all)
+            }
+            (Some(left), _) => MessageKey("attempt-wrong-left").with("count", left),
+            (None, _) => MessageKey("attempt-wrong").into(),
+        },
+        ("attempt.check", _) => MessageKey("attempt-counted").into(),
+        _ => return None,
+    };
+    let names_operator = by_operator && entry.outcome != EventOutcome::Success;
+    Some(if names_operator { MessageKey("attempt-at-desk").with("what", words) } else { words })
+}
+
+fn other(entry: &HistoryEntry, event: Option<&AuditEvent>, who: &Message) -> Option<Message> {
+    let key = match (entry.event.as_str(), entry.outcome) {
+        ("attempt.lock", _) => MessageKey("did-lock"),
+        ("attempt.unlock", _) => MessageKey("did-lift-lock"),
+        ("passcode.assign", _) => MessageKey("did-assign-passcode"),
+        ("first-password.send", _) => MessageKey("did-send-link"),
+        ("first-password.use", _) => MessageKey("did-use-link"),
+        ("passcode.use", _) => MessageKey("did-use-passcode"),
+        ("passcode.withdraw", _) => MessageKey("did-withdraw-passcode"),
+        ("password.reuse", _) => MessageKey("did-type-earlier-password"),
+        ("mail-code.send", _) => MessageKey("did-ask-for-code"),
+        ("mail-code.use", _) => MessageKey("did-use-code"),
+        ("caller.verify", _) => MessageKey("did-verify"),
+        ("caller.vouch", _) => MessageKey("did-verify-another-way"),
+        ("profile.show", _) => MessageKey("did-see-answers"),
+        ("profile.read", _) => MessageKey("did-refuse-profile"),
+        ("profile.notifications", _) => MessageKey("did-choose-notifications"),
+        ("method.add", _) => MessageKey("did-add-method"),
+        ("method.remove", _) => MessageKey("did-remove-method"),
+        ("method.use", _) => MessageKey("did-use-method"),
+        ("offline.response", EventOutcome::Success) => MessageKey("did-get-response"),
+        ("offline.response", _) => MessageKey("did-get-no-response"),
+        ("mail.send", EventOutcome::Success) => MessageKey("did-send-mail"),
+        ("mail.send", EventOutcome::Started) => MessageKey("did-queue-mail"),
+        ("session.sign-in", EventOutcome::Success) => MessageKey("did-sign-in"),
+        ("user.search", _) => MessageKey("did-search"),
+        ("workflow.dry-run", _) => MessageKey("did-dry-run"),
+        (service, EventOutcome::Started) if service.starts_with("service.") => MessageKey("did-ask-service"),
+        (service, EventOutcome::Failure) if service.starts_with("service.") => MessageKey("did-miss-service"),
+        _ => return None,
+    };
+    let detail: Message = match event {
+        Some(
+            AuditEvent::CredentialAdded(kind)
+            | AuditEvent::CredentialRemoved(kind)
+            | AuditEvent::CredentialUsed(kind),
+        ) => credentials::title(*kind).into(),
+        Some(AuditEvent::SignedIn(Site::Helpdesk)) => MessageKey("site-helpdesk").into(),
+        Some(AuditEvent::SignedIn(Site::SelfService)) => MessageKey("site-self-service").into(),
+        Some(AuditEvent::SignedIn(Site::Admin)) => "Administration".into(),
+        Some(AuditEvent::ExchangeBegun(kind) | AuditEvent::ExchangeFailed(kind)) => kind.to_string().into(),
+        _ => return Some(key.with("who", who)),
+    };
+    Some(MessageKey("did-with-detail").with("what", key.with("who", who)).with("detail", detail))
+}

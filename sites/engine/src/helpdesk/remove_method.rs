@@ -1,0 +1,49 @@
+//! *Remove method*: removes one credential of a user, such as the app on a lost phone. A repeated form finds it gone.
+
+use super::person_status::PersonStatus;
+use super::tasks::TaskSubmission;
+use crate::error::AppError;
+use crate::locale::{Message, MessageKey};
+use crate::methods::credential_changes;
+use crate::methods::credential_emails::CredentialOwner;
+use crate::methods::credentials::CredentialSummary;
+use crate::visitor::FormData;
+use passquorum_domain::types::ids::CredentialId;
+
+impl PersonStatus {
+    pub fn is_last_credential(&self, credential: &CredentialSummary) -> bool {
+        credential.is_last_of(&self.credentials)
+    }
+}
+
+/// The credential that the form names. A workflow names none for a user who has none.
+pub(super) fn chosen(form: &FormData, user: &PersonStatus) -> Result<Option<CredentialId>, AppError> {
+    match form.text("credential").and_then(|id| id.parse().ok()) {
+        None if !user.credentials.is_empty() => Err(AppError::bad_input(MessageKey("lost-method-choose"))),
+        chosen => Ok(chosen),
+    }
+}
+
+pub(super) async fn remove(help: &TaskSubmission<'_>, id: Option<CredentialId>) -> Result<Message, AppError> {
+    let TaskSubmission { context, user, .. } = help;
+    let gone = MessageKey("lost-method-gone");
+    let Some(listed) = user.credentials.iter().find(|listed| Some(listed.id) == id) else {
+        return Ok(gone.into());
+    };
+    let owner = CredentialOwner {
+        user: &user.record.user,
+        subject: user.subject,
+        policy: Some(&user.policy),
+        language: None,
+    };
+    let ports = &context.app.ports;
+    let note = context.note(user);
+    let is_removed =
+        credential_changes::remove_and_notify(ports, &context.permit()?, &owner, listed, &note).await?;
+    let removed = if user.is_last_credential(listed) {
+        MessageKey("lost-method-removed-last")
+    } else {
+        MessageKey("lost-method-removed")
+    };
+    Ok(if is_removed { removed } else { gone }.into())
+}

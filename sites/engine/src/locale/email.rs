@@ -1,0 +1,48 @@
+//! Chooses the text of a mail: by language, and an administrator's before the program's.
+
+use super::Locales;
+use passquorum_domain::config::GeneralSettings;
+use passquorum_domain::email::{EmailParameters, EmailSettings, EmailTemplate, RenderedEmail};
+use passquorum_domain::types::language::Language;
+use passquorum_language::{PlainCatalogues, catalogues};
+
+static BUILT_IN_CATALOGUES: PlainCatalogues = PlainCatalogues::new(catalogues!("../locales/", "/mail.ftl"));
+
+fn built_in(template: EmailTemplate, language: &Language) -> Option<(String, String)> {
+    let text = |key: &str| BUILT_IN_CATALOGUES.text(language.as_str(), key);
+    Some((text(&format!("{}-subject", template.name()))?.to_owned(), format!("{}\n", text(template.name())?)))
+}
+
+fn own(settings: &EmailSettings, template: EmailTemplate, language: &Language) -> Option<(String, String)> {
+    let text = settings.texts.iter().find(|text| text.template == template && text.language == *language)?;
+    Some((text.subject.clone(), text.body.clone()))
+}
+
+/// The subject and body of a mail in one language, with placeholders.
+pub fn own_or_built_in(
+    settings: &EmailSettings,
+    template: EmailTemplate,
+    language: &Language,
+) -> Option<(String, String)> {
+    own(settings, template, language).or_else(|| built_in(template, language))
+}
+
+/// A mail in the language nearest to the wanted one, or else to the realm's own, or else in English. The program's texts count only in
+/// languages that the realm offers.
+pub fn words(
+    general: &GeneralSettings,
+    settings: &EmailSettings,
+    template: EmailTemplate,
+    wanted: Option<&Language>,
+    values: &EmailParameters,
+) -> RenderedEmail {
+    let english = Language::english();
+    let mut order = wanted.into_iter().chain([&settings.language, &english]).flat_map(Language::nearest);
+    let found = order.find_map(|language| {
+        let offered = || general.languages.offers(&language).then(|| built_in(template, &language)).flatten();
+        Some((own(settings, template, &language).or_else(offered)?, language))
+    });
+    let ((subject, body), language) = found.unwrap_or_default();
+    let texts = Locales::built_in().in_realm(general).texts(&language);
+    RenderedEmail::new(language, &subject, &body, &values.with_times_as(|at| texts.time(at)))
+}

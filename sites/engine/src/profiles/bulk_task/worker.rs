@@ -1,0 +1,180 @@
+//! The leader's work on a bulk task. It first changes the state for all users, and then the directory, each a few users at a time.
+//!
+//! The changes in the directory have no tickets. A new leader repeats those whose results were not committed: after a breach, a second
+//! forced change does less harm than none.
+
+use super::emails::{self, EmailBacklog};
+use super::{CONCURRENT_USERS, user_in, users};
+use crate::error::AppError;
+use crate::methods::guard::ChangePermit;
+use crate::ports::Ports;
+use crate::profiles::profile_store::{self, StoredProfile};
+use crate::users::{self, DirectoryMatch, DirectoryMatches};
+use futures::{StreamExt as _, TryStreamExt as _, stream};
+use passquorum_domain::directory::{ObjectGuid, UserRef};
+use passquorum_domain::ports::{DirectoryError, DirectoryErrorKind, RetrySafety};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::bulk_task::{BulkStatus, BulkStep, BulkTask, UserResult};
+use passquorum_domain::state::command::Action;
+use passquorum_domain::state::ticket::TicketResult;
+use passquorum_domain::types::error_code::ErrorCode;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::ids::BulkTaskId;
+use std::sync::Arc;
+
+/// The users of one step.
+const BATCH_SIZE: usize = 24;
+
+/// Takes one step of one task, and returns whether it could. Changes of the state come first, then the oldest task, then emails.
+pub(crate) async fn advance(ports: &Ports, state: &RealmState, backlog: &mut EmailBacklog) -> bool {
+    let mut running: Vec<_> =
+        state.bulk_tasks().filter(|(_, task)| task.status(ports.now()) == BulkStatus::Running).collect();
+    running.sort_by_key(|(_, task)| (task.taken == task.plan.users, task.requested.at));
+    for (id, task) in running {
+        let work = BulkWorker { ports, state, id, task };
+        match work.step(backlog).await {
+            Ok(()) => return true,
+            // Another node continues the task, or an administrator has stopped it.
+            Err(failure) if failure.code == ErrorCode::ConditionFailed => {}
+            Err(failure) if task.trouble.as_deref() == Some(failure.code.as_str()) => {}
+            Err(failure) => {
+                tracing::warn!(task = %id, %failure, "cannot continue a bulk task now; trying again");
+                // The task is tried again soon, whether this is committed or not.
+                let _ = work.commit(BulkStep::Hold { code: failure.code.as_str().to_owned() }).await;
+            }
+        }
+    }
+    emails::advance(ports, state, backlog).await
+}
+
+struct BulkWorker<'a> {
+    ports: &'a Ports,
+    state: &'a RealmState,
+    id: BulkTaskId,
+    task: &'a BulkTask,
+}
+
+/// Why a change in the directory was not made.
+enum BulkChangeError {
+    Directory(DirectoryError),
+    /// The change would do harm.
+    Skipped(ErrorCode, &'static str),
+}
+
+impl From<DirectoryError> for BulkChangeError {
+    fn from(error: DirectoryError) -> Self {
+        Self::Directory(error)
+    }
+}
+
+impl BulkWorker<'_> {
+    /// The records about single users name the administrator who requested the task.
+    async fn commit(&self, step: BulkStep) -> Result<(), AppError> {
+        let detail = Some(self.ports.seal_detail(&format!("bulk task {}", self.id))?);
+        let actor = self.task.requested.by.clone();
+        let action = Action::BulkTask { id: self.id, step };
+        self.ports.commit_with(actor, action, detail).await.map(drop)
+    }
+
+    async fn step(&self, backlog: &mut EmailBacklog) -> Result<(), AppError> {
+        let BulkTask { plan, taken, done, .. } = *self.task;
+        let from = if taken < plan.users { taken } else { done };
+        let all = users(self.ports, self.state, self.id)?;
+        let next: Vec<ObjectGuid> = all.into_iter().skip(from as usize).take(BATCH_SIZE).collect();
+        if taken < plan.users {
+            let subjects =
+                next.iter().map(|guid| users::subject(self.ports, &user_in(plan.connection, *guid)));
+            let subjects = subjects.collect::<Result<Vec<_>, _>>()?;
+            self.commit(BulkStep::Take { from, subjects: subjects.clone() }).await?;
+            if plan.measures.remove_credentials() && self.state.level() < FeatureLevel::NINTH {
+                for (index, subject) in (from..plan.users).zip(subjects) {
+                    if self.state.credentials(subject).next().is_some() {
+                        backlog.entry(self.id).or_default().insert(index);
+                    }
+                }
+            }
+            return Ok(());
+        }
+        let results = stream::iter(next).map(|guid| self.change(guid)).buffered(CONCURRENT_USERS);
+        self.commit(BulkStep::Finish { from, results: results.try_collect().await? }).await
+    }
+
+    /// Changes one user in the directory. Fails if the next try may succeed, so that the task waits for it.
+    async fn change(&self, guid: ObjectGuid) -> Result<UserResult, AppError> {
+        let user = user_in(self.task.plan.connection, guid);
+        let measures = self.task.plan.measures;
+        let forced = if measures.force_change { self.force_change(&user).await } else { Ok(false) };
+        let mut problems = Vec::new();
+        let forced_change = result("Password change", forced, &mut problems)?;
+        let permit = ChangePermit::of_staff(&self.task.requested.by)?;
+        let removed = if measures.unregister { self.unregister(&permit, &user).await } else { Ok(false) };
+        let unregistered = result("Security questions", removed, &mut problems)?;
+        let problem = (!problems.is_empty()).then(|| problems.join(" "));
+        Ok(UserResult { subject: users::subject(self.ports, &user)?, forced_change, unregistered, problem })
+    }
+
+    async fn force_change(&self, user: &UserRef) -> Result<bool, BulkChangeError> {
+        let directory = self.ports.directories.open(user.connection).await?;
+        let record = directory.read(user).await?;
+        // The rest of the standing spares nobody here, and unreadable groups must not prevent the change.
+        let matched = DirectoryMatch { record: Box::new(record.clone()), directory: Arc::clone(&directory) };
+        if let Some(config) = self.state.config()
+            && let Some(matches) = DirectoryMatches::new(self.ports, std::iter::once(matched))
+            && matches.is_access_account(config)
+        {
+            let why =
+                "this is an access account, without which the service stops; change its password by hand";
+            return Err(BulkChangeError::Skipped(ErrorCode::Forbidden, why));
+        }
+        directory.set_must_change(&record.user).await?;
+        Ok(true)
+    }
+
+    /// Returns whether the user had a profile.
+    async fn unregister(&self, permit: &ChangePermit, user: &UserRef) -> Result<bool, BulkChangeError> {
+        let directory = self.ports.directories.open(user.connection).await?;
+        let held = directory.read_profile(user).await?;
+        if held.value.is_none() {
+            return Ok(false);
+        }
+        if matches!(profile_store::open(self.ports, user, &held), StoredProfile::Foreign) {
+            let why = "they cannot be decrypted and may belong to another realm";
+            return Err(BulkChangeError::Skipped(ErrorCode::ForeignValue, why));
+        }
+        profile_store::write(permit, &*directory, user, &held, None).await?;
+        Ok(true)
+    }
+}
+
+/// Whether the controller is away or busy, or the user has just written the profile.
+fn is_passing(error: &DirectoryError) -> bool {
+    error.retry == RetrySafety::Safe
+        || error.reason.code() == ErrorCode::DirectoryUnreachable
+        || error.reason == DirectoryErrorKind::Changed
+}
+
+/// The result of a change for the audit. Adds what went wrong to `problems`.
+fn result(
+    what: &str,
+    changed: Result<bool, BulkChangeError>,
+    problems: &mut Vec<String>,
+) -> Result<Option<TicketResult>, AppError> {
+    let (code, why) = match changed {
+        Ok(is_changed) => return Ok(is_changed.then_some(TicketResult::Done)),
+        Err(BulkChangeError::Skipped(code, why)) => (code, why.to_owned()),
+        Err(BulkChangeError::Directory(error)) if is_passing(&error) => return Err(error.into()),
+        Err(BulkChangeError::Directory(error)) => {
+            let reason = if error.retry == RetrySafety::Unknown {
+                DirectoryErrorKind::NoResponse
+            } else {
+                error.reason
+            };
+            (reason.code(), reason.to_string())
+        }
+    };
+    problems.push(format!("{what}: {why}."));
+    Ok(Some(match code {
+        ErrorCode::UnknownOutcome => TicketResult::Unknown,
+        code => TicketResult::Failed { code: code.as_str().to_owned() },
+    }))
+}

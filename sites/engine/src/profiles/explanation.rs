@@ -1,0 +1,201 @@
+//! Explains for administrators whether a user can reset their password, and which policy serves them.
+
+use super::profile_store;
+use super::reset_verdict::{ResetObstacle, ResetVerdict};
+use crate::error::AppError;
+use crate::passwords::age::PasswordDates;
+use crate::ports::Ports;
+use crate::users;
+use crate::users::UserMatch;
+use crate::users::missing_groups::{self, GroupPurpose, MissingGroup};
+use crate::users::standing::{self, PolicyDecision, SkipReason, UserStanding};
+use passquorum_domain::directory::{DistinguishedName, LoginName, UserRecord};
+use passquorum_domain::policy::scope::{RoleScope, ScopeDecision};
+use passquorum_domain::state::outcome::Rejection;
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_domain::types::ids::PolicyId;
+use serde::Serialize;
+
+/// The user with a name, and the decision of each policy.
+#[derive(Debug, Serialize)]
+#[serde(tag = "found", rename_all = "snake_case")]
+pub enum PolicyExplanation {
+    #[serde(rename = "nobody")]
+    NotFound,
+    /// More than one user has this name.
+    Several,
+    One {
+        dn: String,
+        /// The alias of the connection through which a policy serves the user, or else of the first that shows them.
+        domain: String,
+        standing: Box<StandingSummary>,
+        policies: Vec<ExplainedDecision>,
+        verdict: ResetVerdict,
+        #[serde(skip)]
+        account: Box<ExplainedAccount>,
+    },
+}
+
+#[derive(Debug, Serialize)]
+pub struct StandingSummary {
+    pub staff: bool,
+    pub protected: bool,
+    pub access_account: bool,
+    /// The groups that the realm remembers from an issuer's claim.
+    pub claimed_groups: Vec<DistinguishedName>,
+    pub text: String,
+}
+
+impl StandingSummary {
+    fn new(standing: UserStanding, claimed: &[RoleScope], missing: &[MissingGroup]) -> Self {
+        let labels = [
+            standing.is_staff().then_some("staff"),
+            standing.is_protected().then_some("protected account"),
+            standing.is_access_account().then_some("access account"),
+            standing.is_unknown().then_some("unknown"),
+            (!standing.may_be_privileged()).then_some(if missing.is_empty() {
+                "ordinary user"
+            } else {
+                "no known role"
+            }),
+        ];
+        let mut text = labels.into_iter().flatten().collect::<Vec<_>>().join(", ");
+        if !claimed.is_empty() {
+            let names: Vec<_> = claimed.iter().map(|role| role.group.as_str()).collect();
+            text = format!("{text} (an identity provider has claimed {})", names.join("; "));
+        }
+        if !missing.is_empty() {
+            let causes: Vec<_> = missing.iter().map(describe_missing).collect();
+            text = format!("{text}. {}", causes.join(" "));
+        }
+        Self {
+            staff: standing.is_staff(),
+            protected: standing.is_protected(),
+            access_account: standing.is_access_account(),
+            claimed_groups: claimed.iter().map(|role| role.group.clone()).collect(),
+            text,
+        }
+    }
+}
+
+/// What only the Admin site shows.
+#[derive(Debug)]
+pub struct ExplainedAccount {
+    pub record: UserRecord,
+    pub subject: KeyedHash,
+    pub password: PasswordDates,
+}
+
+#[derive(Debug, Serialize)]
+pub struct ExplainedDecision {
+    pub id: PolicyId,
+    pub name: String,
+    pub decision: ScopeDecision,
+    /// The decision in words.
+    pub why: String,
+    /// Whether this policy serves the user: it is the first that allows them.
+    pub serves: bool,
+}
+
+fn describe_missing(group: &MissingGroup) -> String {
+    format!("{} {}", group.describe(), group.remedy())
+}
+
+fn in_words(decision: &ScopeDecision, serves: bool, missing: &[MissingGroup]) -> String {
+    if let ScopeDecision::Protected(part) = decision
+        && let Some(group) = missing.iter().find(|group| group.purpose == GroupPurpose::Protected)
+    {
+        return format!("excluded, although the user is {part}. {}", describe_missing(group));
+    }
+    match decision {
+        ScopeDecision::Allowed(part) if serves => format!("serves: {part}"),
+        ScopeDecision::Allowed(part) => {
+            format!("would also serve this user ({part}), but an earlier policy already does")
+        }
+        ScopeDecision::Protected(part) => format!(
+            "excluded: the user is {part}, but the account is protected, by adminCount or by a protected group. To serve it, name one of its groups under Safeguards"
+        ),
+        ScopeDecision::Denied(part) => format!("denied: {part}"),
+        ScopeDecision::NotNamed => "not in its scope".to_owned(),
+        ScopeDecision::Undecided(part) => format!(
+            "undecided: it denies users who are {part}, but the directory has no such entry. Correct it or remove it"
+        ),
+    }
+}
+
+fn describe_skip(reason: SkipReason, is_unknown: bool) -> &'static str {
+    match reason {
+        SkipReason::Delegated if is_unknown => {
+            "passed over: it has administrators of its own, and a group of administrators is missing"
+        }
+        SkipReason::Delegated => {
+            "passed over: it has administrators of its own, so it serves no staff and no protected account"
+        }
+        SkipReason::RequiresNoFactor => {
+            "passed over: after a policy with administrators of its own, only one that requires a factor serves this user"
+        }
+        SkipReason::AccessAccount => "passed over: no policy serves an access account",
+    }
+}
+
+pub async fn explain(ports: &Ports, name: &LoginName) -> Result<PolicyExplanation, AppError> {
+    let state = ports.current().await?;
+    let config = state.config().ok_or(Rejection::NoRealm)?;
+    let matches = match users::find(ports, config, name).await? {
+        UserMatch::One(matches) => matches,
+        UserMatch::NotFound => return Ok(PolicyExplanation::NotFound),
+        UserMatch::Ambiguous => return Ok(PolicyExplanation::Several),
+    };
+    let mut serving = None;
+    let assessment = standing::assess(config, &matches).await?;
+    let subject = users::subject(ports, matches.user())?;
+    let mut missing = Vec::new();
+    for matched in matches.iter() {
+        let connection = config.connection(matched.record.user.connection).ok_or(Rejection::NotFound)?;
+        missing.extend(missing_groups::find(ports, config, connection).await?);
+    }
+    let claimed = state.claimed_groups(subject, ports.now());
+    let standing = Box::new(StandingSummary::new(assessment.standing, claimed, &missing));
+    let is_unknown = assessment.standing.is_unknown();
+    let is_passed_over = assessment.skip_reason() == Some(SkipReason::Delegated);
+    let is_undecided = assessment.serving().is_err();
+    let decided = assessment.decisions.into_iter().map(
+        |PolicyDecision { policy, matched, scope: decision, skipped }| {
+            let is_first = serving.is_none()
+                && skipped.is_none()
+                && matches!(decision, ScopeDecision::Allowed(_) | ScopeDecision::Protected(_));
+            let serves = is_first && matches!(decision, ScopeDecision::Allowed(_));
+            if is_first {
+                serving = Some(matched);
+            }
+            ExplainedDecision {
+                id: policy.id,
+                name: policy.name.clone(),
+                why: skipped.map_or_else(
+                    || in_words(&decision, serves, &missing),
+                    |reason| describe_skip(reason, is_unknown).to_owned(),
+                ),
+                decision,
+                serves,
+            }
+        },
+    );
+    let policies: Vec<ExplainedDecision> = decided.collect();
+    let matched = serving.unwrap_or(&matches.first);
+    let record = &matched.record;
+    let verdict = match policies.iter().find(|one| one.serves).and_then(|one| config.policy(one.id)) {
+        Some(policy) if !is_undecided => {
+            let stored = profile_store::read(ports, &*matched.directory, &record.user).await?;
+            ResetVerdict::of(ports, &state, policy, matched, &stored).await?
+        }
+        _ if is_passed_over && !is_unknown => ResetObstacle::Staff.into(),
+        _ => ResetObstacle::NoPolicy.into(),
+    };
+    let account = Box::new(ExplainedAccount {
+        record: UserRecord::clone(record),
+        subject,
+        password: PasswordDates::of(ports, config, matched).await?,
+    });
+    let domain = config.connection(record.user.connection).ok_or(Rejection::NotFound)?.alias.clone();
+    Ok(PolicyExplanation::One { dn: record.dn.to_string(), domain, standing, policies, verdict, account })
+}

@@ -1,0 +1,62 @@
+//! Sealed values that the realm stores, so that a browser's cookies together stay below the limits of proxies. The cookie then holds
+//! a reference: the time at which the realm forgets the value, and its id.
+//!
+//! The cookies of staff are always stored, and that of a run if it is longer than usual. A stored value still opens only for its own
+//! browser. If it cannot be stored, as below feature level 8, the cookie carries it whole.
+
+use super::{SealedCookie, sealed};
+use crate::error::AppError;
+use crate::ports::Ports;
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use passquorum_domain::authentication::session::{CookieId, StoredCookie};
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::audit::Actor;
+use passquorum_domain::state::command::Action;
+use passquorum_domain::types::feature_level::FeatureLevel;
+use passquorum_domain::types::sealed::KeyPurpose;
+use passquorum_domain::types::time::Timestamp;
+
+/// More than sealing adds to a value, in bytes.
+const SEAL_OVERHEAD_BYTES: usize = 48;
+
+/// What the cookie is to carry for a sealed value that expires at `until` or earlier.
+pub async fn shorten(ports: &Ports, kind: SealedCookie, whole: String, until: Timestamp) -> String {
+    let is_long = |length| length > kind.padded() + SEAL_OVERHEAD_BYTES && ports.is_at(FeatureLevel::EIGHTH);
+    let Some(content) = sealed(&whole).filter(|content| is_long(content.0.as_bytes().len())) else {
+        return whole;
+    };
+    store(ports, StoredCookie { content, until }).await.unwrap_or_else(|failure| {
+        tracing::warn!(%failure, cookie = kind.name(), "could not store a cookie, so the browser gets it whole");
+        whole
+    })
+}
+
+async fn store(ports: &Ports, cookie: StoredCookie) -> Result<String, AppError> {
+    let hash = ports
+        .vault
+        .keyed_hash(KeyPurpose::Session, &[b"passquorum cookie: ", cookie.content.0.as_bytes()].concat())?;
+    let id = CookieId(hash.0.first_chunk().copied().unwrap_or_default());
+    let reference = URL_SAFE_NO_PAD.encode([cookie.until.0.to_be_bytes().as_slice(), &id.0].concat());
+    ports.commit(Actor::Realm, Action::StoreCookie { id, cookie }).await.map(|_| reference)
+}
+
+/// The sealed value that a cookie refers to. None if it is no reference, or if the realm has no such value.
+pub async fn fetch(ports: &Ports, held: &str) -> Result<Option<String>, AppError> {
+    let Some((_, id)) = reference(held).filter(|(until, _)| ports.now() < *until) else { return Ok(None) };
+    let find = |state: &RealmState| {
+        state.stored_cookie(id).map(|cookie| URL_SAFE_NO_PAD.encode(cookie.content.0.as_bytes()))
+    };
+    match find(&ports.consensus.local()) {
+        // Another node may have stored it a moment ago.
+        None => Ok(find(&*ports.current().await?)),
+        found => Ok(found),
+    }
+}
+
+/// Reads a reference. Every sealed value is longer.
+pub fn reference(held: &str) -> Option<(Timestamp, CookieId)> {
+    let bytes = URL_SAFE_NO_PAD.decode(held).ok()?;
+    let (until, id) = bytes.split_first_chunk()?;
+    Some((Timestamp(u64::from_be_bytes(*until)), CookieId(id.try_into().ok()?)))
+}

@@ -1,0 +1,94 @@
+//! Builds and reads the inputs of the activities that ask security questions.
+
+use crate::admin::form::fields::FormReader;
+use crate::admin::form::inputs::EditInput;
+use passquorum_domain::policy::qa::QaPolicy;
+use passquorum_domain::policy::workflow::{
+    QuestionAuthentication, QuestionCategory, QuestionSelection, TooFewQuestions,
+};
+use passquorum_domain::types::ids::QuestionId;
+
+/// The default number of questions to draw at random.
+const DEFAULT_QUESTION_COUNT: u32 = 2;
+
+const QUESTION_KIND_OPTIONS: [(QuestionCategory, &str, &str); 3] = [
+    (QuestionCategory::Mandatory, "mandatory", "Draw from mandatory questions"),
+    (QuestionCategory::Optional, "optional", "Draw from optional questions"),
+    (QuestionCategory::Own, "own", "Draw from the user's own questions"),
+];
+
+const SELECTION_OPTIONS: [(&str, &str); 3] =
+    [("all", "All registered questions"), ("random", "Random questions"), ("these", "Selected questions")];
+
+pub(super) fn question_inputs(at: &str, settings: &QuestionAuthentication, qa: &QaPolicy) -> Vec<EditInput> {
+    let (ask, count, these) = match &settings.ask {
+        QuestionSelection::All => ("all", DEFAULT_QUESTION_COUNT, [].as_slice()),
+        QuestionSelection::Random(count) => ("random", *count, [].as_slice()),
+        QuestionSelection::These(list) => ("these", DEFAULT_QUESTION_COUNT, list.as_slice()),
+    };
+    let mut inputs = vec![
+        EditInput::choice(
+            format!("{at}.ask"),
+            "Which questions are asked",
+            "Every user must answer the selected questions. A user who has not registered one of them cannot continue.",
+            ask,
+            &SELECTION_OPTIONS,
+        ),
+        EditInput::number(
+            format!("{at}.count"),
+            "Number of random questions",
+            "Used for random questions.",
+            count,
+        ),
+    ];
+    inputs.extend(QUESTION_KIND_OPTIONS.iter().map(|(sort, key, label)| {
+        let hint = "Used for random questions. If you select none of the three, all kinds are used.";
+        EditInput::check(format!("{at}.from.{key}"), label, hint, settings.from.contains(sort))
+    }));
+    inputs.extend([
+        EditInput::check(
+            format!("{at}.refuse_few"),
+            "Refuse users who have registered too few of these questions",
+            "Otherwise they are asked all the questions that they have.",
+            settings.too_few == TooFewQuestions::Refuse,
+        ),
+        EditInput::check(
+            format!("{at}.name_wrong"),
+            "Show which answers were wrong",
+            "An attacker can then guess the answers one by one.",
+            settings.name_wrong,
+        ),
+    ]);
+    // The selected questions come first, in the order in which they are asked.
+    let chosen = these.iter().filter_map(|id| qa.listed(*id));
+    let others = qa.questions.iter().filter(|question| !these.contains(&question.id));
+    inputs.extend(chosen.chain(others).map(|question| {
+        let label = format!("Ask: {}", question.text);
+        let hint = "Used for selected questions.";
+        EditInput::check(format!("{at}.question.{}", question.id), &label, hint, these.contains(&question.id))
+    }));
+    inputs
+}
+
+pub(super) fn read_questions(fields: &mut FormReader, at: &str) -> QuestionAuthentication {
+    let ask = match fields.raw(&format!("{at}.ask")) {
+        "random" => QuestionSelection::Random(fields.number(&format!("{at}.count"), DEFAULT_QUESTION_COUNT)),
+        "these" => {
+            let ticked = fields.ticked(&format!("{at}.question."));
+            QuestionSelection::These(ticked.iter().filter_map(|id| id.parse::<QuestionId>().ok()).collect())
+        }
+        _ => QuestionSelection::All,
+    };
+    let from =
+        QUESTION_KIND_OPTIONS.iter().filter(|(_, key, _)| fields.is_checked(&format!("{at}.from.{key}")));
+    QuestionAuthentication {
+        ask,
+        from: from.map(|(sort, ..)| *sort).collect(),
+        too_few: if fields.is_checked(&format!("{at}.refuse_few")) {
+            TooFewQuestions::Refuse
+        } else {
+            TooFewQuestions::AskAll
+        },
+        name_wrong: fields.is_checked(&format!("{at}.name_wrong")),
+    }
+}

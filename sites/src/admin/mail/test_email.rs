@@ -1,0 +1,66 @@
+//! Sends test mails and waits for the leader's first attempt, so that the page can show the result.
+
+use crate::admin::context::AdminContext;
+use crate::admin::form::edit::PageNotice;
+use passquorum_domain::email::{EmailResult, EmailSettings, EmailState, QueuedEmail};
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::notify;
+use std::time::Duration;
+use tokio::time::{Instant, sleep};
+
+/// How long the page waits for the results. Browsers and load balancers do not wait much longer.
+const RESULT_TIMEOUT: Duration = Duration::from_secs(15);
+const POLL_INTERVAL: Duration = Duration::from_millis(100);
+
+const PENDING_MESSAGE: &str = "No result yet. The list of waiting emails shows why it has not been sent.";
+
+/// A sentence about the mail: `Ok` if a server accepted it. `None` before the first attempt has ended.
+fn outcome(mail: &QueuedEmail) -> Option<Result<String, String>> {
+    match &mail.state {
+        EmailState::Closed { result: EmailResult::Sent, .. } => {
+            Some(Ok("The server accepted the email.".to_owned()))
+        }
+        EmailState::Closed { result: EmailResult::Refused { code }, .. } => Some(Err(format!(
+            "The server refused the email with the SMTP code {code}. Check the sender, the address and the account."
+        ))),
+        EmailState::Closed { .. } => Some(Err("The email was not sent. The audit says why.".to_owned())),
+        EmailState::Waiting { .. } => {
+            let trouble = mail.tries.trouble?;
+            Some(Err(format!(
+                "Not sent: {trouble}. Check the server's settings. The service tries again later."
+            )))
+        }
+    }
+}
+
+pub(super) async fn send(
+    context: &AdminContext,
+    settings: &EmailSettings,
+    first: &str,
+) -> Result<PageNotice, AppError> {
+    let ports = &context.app.ports;
+    let mut mails = Vec::new();
+    for to in &settings.administrators {
+        let (id, action) = notify::test(ports, settings, to.clone())?;
+        ports.commit(context.staff.actor(), action).await?;
+        mails.push((to, id));
+    }
+    let end = Instant::now() + RESULT_TIMEOUT;
+    let mut sentences = Vec::new();
+    let mut is_good = true;
+    for (to, id) in mails {
+        let result = loop {
+            let result = ports.consensus.local().mail(id).and_then(outcome);
+            match result {
+                Some(result) => break result,
+                None if Instant::now() >= end => break Err(PENDING_MESSAGE.to_owned()),
+                None => sleep(POLL_INTERVAL).await,
+            }
+        };
+        is_good &= result.is_ok();
+        let (Ok(sentence) | Err(sentence)) = result;
+        sentences.push(format!("To {to}: {sentence}"));
+    }
+    let text = format!("{first}{}", sentences.join(" "));
+    Ok(if is_good { PageNotice::Success(text) } else { PageNotice::Error(text) })
+}

@@ -1,0 +1,129 @@
+//! The form of a report as it was typed, and the query that it means.
+
+use super::REPORT_PATH;
+use crate::admin::context::AdminContext;
+use crate::admin::form::inputs::LookupKind;
+use crate::admin::form::lookup;
+use passquorum_domain::config::{RealmConfig, ReportKind};
+use passquorum_domain::ports::ObjectKind;
+use passquorum_domain::types::ids::KeyedHash;
+use passquorum_reports::ReportQuery;
+use passquorum_sites_engine::error::AppError;
+use passquorum_sites_engine::reports::filters::{self, FilterError, ReportFilters};
+use passquorum_sites_engine::visitor::FormData;
+use std::str::FromStr;
+
+pub(super) struct ReportForm {
+    pub(super) kind: ReportKind,
+    pub(super) filters: ReportFilters,
+    /// A user's name that was typed. It never enters an address.
+    pub(super) name: String,
+    /// The keyed hash of one user, in hexadecimal digits.
+    pub(super) person: String,
+    /// Counts from 0.
+    pub(super) page: usize,
+}
+
+impl ReportForm {
+    pub(super) fn read(form: &FormData) -> Result<Self, AppError> {
+        let text = |field| form.text(field).unwrap_or("").trim().to_owned();
+        let kind = ReportKind::ALL.into_iter().find(|kind| kind.name() == text("report"));
+        Ok(Self {
+            kind: kind.ok_or_else(|| {
+                AppError::bad_input("This URL does not refer to a report. Choose one under Reports.")
+            })?,
+            filters: ReportFilters {
+                from: text("from"),
+                to: text("to"),
+                policy: text("policy"),
+                domain: text("domain"),
+                unit: text("unit"),
+                action: text("action"),
+            },
+            name: text("name"),
+            person: text("person"),
+            page: text("page").parse::<u16>().map_or(0, usize::from),
+        })
+    }
+
+    /// Replaces the short name of an OU with its distinguished name.
+    pub(super) async fn look_up_unit(
+        &mut self,
+        context: &AdminContext,
+        config: &RealmConfig,
+    ) -> Result<(), FilterError> {
+        let ReportFilters { unit, domain, .. } = &mut self.filters;
+        if !unit.is_empty() && !unit.contains('=') {
+            let ous = LookupKind::Objects(ObjectKind::Ou, domain.parse().ok());
+            let found = lookup::only(&context.app.ports, config, ous, ObjectKind::Ou, unit).await;
+            *unit = found.map_err(|why| FilterError::new("unit", "OU", why))?.to_string();
+        }
+        Ok(())
+    }
+
+    /// Replaces a typed name with its user's keyed hash.
+    pub(super) async fn look_up_name(
+        &mut self,
+        context: &AdminContext,
+        config: &RealmConfig,
+    ) -> Result<Result<(), FilterError>, AppError> {
+        if self.name.is_empty() {
+            return Ok(Ok(()));
+        }
+        let found = filters::user_named(&context.app.ports, config, &self.name).await?;
+        Ok(found.map(|subject| self.person = subject.to_hex()))
+    }
+
+    pub(super) fn query(
+        &self,
+        context: &AdminContext,
+        config: &RealmConfig,
+    ) -> Result<ReportQuery, FilterError> {
+        let query = self.filters.query(self.kind, config, context.app.ports.now())?;
+        let person = (!self.person.is_empty()).then(|| self.person.parse()).transpose();
+        let person = person.map_err(|why| FilterError::new("name", "User", why))?;
+        Ok(ReportQuery { person: person.map(|HexHash(hash)| hash), ..query })
+    }
+
+    /// The form with the dates that the query has.
+    pub(super) fn showing(mut self, query: &ReportQuery) -> Self {
+        (self.filters.from, self.filters.to) =
+            (query.period.first.to_string(), query.period.last.to_string());
+        self
+    }
+
+    /// The address of a page of this report.
+    pub(super) fn address(&self, page: usize) -> String {
+        let page = if page == 0 { String::new() } else { page.to_string() };
+        let ReportFilters { from, to, policy, domain, unit, action } = &self.filters;
+        let fields = [
+            ("report", self.kind.name()),
+            ("from", from),
+            ("to", to),
+            ("policy", policy),
+            ("domain", domain),
+            ("unit", unit),
+            ("action", action),
+            ("person", &self.person),
+            ("page", &page),
+        ];
+        let given = fields.into_iter().filter(|(_, value)| !value.is_empty());
+        format!(
+            "{REPORT_PATH}?{}",
+            form_urlencoded::Serializer::new(String::new()).extend_pairs(given).finish()
+        )
+    }
+}
+
+struct HexHash(KeyedHash);
+
+impl FromStr for HexHash {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let byte = |at: usize| u8::from_str_radix(text.get(at..at + 2)?, 16).ok();
+        let bytes: Option<Vec<u8>> = (0..text.len()).step_by(2).map(byte).collect();
+        let hash = bytes.and_then(|bytes| bytes.try_into().ok());
+        hash.map(|hash| Self(KeyedHash(hash))).ok_or("the URL does not refer to a user; enter the name again")
+    }
+}

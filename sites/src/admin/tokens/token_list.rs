@@ -1,0 +1,136 @@
+//! Lists the realm's tokens for the Admin site and the API: who created each, when it expires, and when it was last
+//! used. The list contains no secret.
+
+use passquorum_domain::ports::VaultError;
+use passquorum_domain::state::RealmState;
+use passquorum_domain::state::audit::{Actor, AuditEvent};
+use passquorum_domain::state::instance::NodeRole;
+use passquorum_domain::state::token::{ApiScope, ApiToken, JoinToken, TokenRecord};
+use passquorum_domain::types::ids::{ApiTokenId, JoinTokenId, KeyedHash, NodeId};
+use passquorum_domain::types::sealed::{KeyPurpose, Sealed};
+use passquorum_domain::types::time::Timestamp;
+use passquorum_sites_engine::audit::audit_text;
+use passquorum_sites_engine::ports::Ports;
+use serde::Serialize;
+use std::collections::BTreeSet;
+
+/// An API token.
+#[derive(Serialize)]
+pub(crate) struct ApiTokenView {
+    pub(crate) id: ApiTokenId,
+    pub(crate) name: String,
+    pub(crate) scopes: BTreeSet<ApiScope>,
+    #[serde(flatten)]
+    pub(crate) origin: TokenOrigin,
+    /// `None` if the token never expires.
+    pub(crate) expires_at: Option<Timestamp>,
+    /// Accurate to ten minutes.
+    pub(crate) last_used_at: Option<Timestamp>,
+}
+
+/// A token that lets a node join.
+#[derive(Serialize)]
+pub(crate) struct JoinTokenView {
+    pub(crate) id: JoinTokenId,
+    pub(crate) role: NodeRole,
+    /// The node that the new node replaces.
+    pub(crate) replaces: Option<NodeId>,
+    #[serde(flatten)]
+    pub(crate) origin: TokenOrigin,
+    pub(crate) expires_at: Timestamp,
+    /// The node that joined with this token.
+    pub(crate) used_by: Option<NodeId>,
+}
+
+/// Who created a token and when, if the register or the audit records it.
+#[derive(Default, Serialize)]
+pub(crate) struct TokenOrigin {
+    pub(crate) made_by: Option<String>,
+    pub(crate) made_at: Option<Timestamp>,
+}
+
+/// The API tokens, by name.
+pub(crate) fn api_tokens(ports: &Ports, state: &RealmState) -> Vec<ApiTokenView> {
+    let entry = |token: &ApiToken| {
+        let record = state.api_token_record(token.id);
+        ApiTokenView {
+            id: token.id,
+            name: token.name.clone(),
+            scopes: token.scopes.clone(),
+            origin: origin(ports, state, record, |event| *event == AuditEvent::ApiTokenCreated(token.id)),
+            expires_at: token.expires_at,
+            last_used_at: record.and_then(|record| record.last_used),
+        }
+    };
+    let mut entries: Vec<_> = state.api_tokens().map(entry).collect();
+    entries.sort_by_cached_key(|entry| entry.name.to_lowercase());
+    entries
+}
+
+/// The join tokens, latest expiry first.
+pub(crate) fn join_tokens(ports: &Ports, state: &RealmState) -> Vec<JoinTokenView> {
+    let entry = |token: &JoinToken| {
+        let is_this = |event: &AuditEvent| match event {
+            AuditEvent::JoinTokenCreated(id, _) | AuditEvent::ReplacementTokenCreated(id, _) => {
+                *id == token.id
+            }
+            _ => false,
+        };
+        JoinTokenView {
+            id: token.id,
+            role: token.role,
+            replaces: state.replacements().find(|(_, by, _)| *by == token.id).map(|(node, ..)| node),
+            origin: origin(ports, state, state.join_token_record(token.id), is_this),
+            expires_at: token.expires_at,
+            used_by: token.used_by,
+        }
+    };
+    let mut entries: Vec<_> = state.join_tokens().map(entry).collect();
+    entries.sort_by_key(|entry| std::cmp::Reverse(entry.expires_at));
+    entries
+}
+
+/// A sealed description of an API token, for the audit record of its revocation.
+pub(crate) fn note_of(ports: &Ports, id: ApiTokenId) -> Result<Option<Sealed>, VaultError> {
+    let state = ports.consensus.local();
+    state.api_token(id).map(|token| ports.seal_detail(&token.described())).transpose()
+}
+
+/// For a token that is older than the register, falls back to its audit record while that is kept.
+fn origin(
+    ports: &Ports,
+    state: &RealmState,
+    record: Option<&TokenRecord>,
+    made_it: impl Fn(&AuditEvent) -> bool,
+) -> TokenOrigin {
+    let known = record.and_then(|record| Some((record.made_by.as_ref()?, record.made_at?)));
+    let of_audit = || {
+        let record = state.audit().rev().find(|record| made_it(&record.event))?;
+        Some((&record.actor, record.at))
+    };
+    known.or_else(of_audit).map_or_else(TokenOrigin::default, |(actor, at)| TokenOrigin {
+        made_by: Some(maker(ports, state, actor)),
+        made_at: Some(at),
+    })
+}
+
+/// Names the creator of a token. A person gets the name of their last sign-in, while the audit keeps it.
+fn maker(ports: &Ports, state: &RealmState, actor: &Actor) -> String {
+    let name = match actor {
+        Actor::Administrator(person) | Actor::Helpdesk(person) | Actor::User(person) => {
+            signed_in_as(ports, state, *person)
+        }
+        Actor::ApiToken(id) => state.api_token(*id).map(|token| format!("API token {}", token.name)),
+        Actor::Realm | Actor::LocalOperator(_) | Actor::JoinToken(_) | Actor::Anonymous => None,
+    };
+    name.unwrap_or_else(|| audit_text::actor(actor))
+}
+
+/// Reads the name from the audit note of a sign-in, which has the form "NAME from SOURCE".
+fn signed_in_as(ports: &Ports, state: &RealmState, person: KeyedHash) -> Option<String> {
+    let mut records = state.audit_of(person);
+    let signed_in = records.find(|record| matches!(record.event, AuditEvent::SignedIn(_)))?;
+    let note = ports.vault.open(KeyPurpose::AuditDetail, &[], signed_in.detail.as_ref()?).ok()?;
+    let (name, _) = std::str::from_utf8(&note).ok()?.rsplit_once(" from ")?;
+    Some(name.to_owned())
+}

@@ -1,0 +1,51 @@
+//! Answers of long tasks as newline-delimited JSON, one line for each report. The last line has `"done": true` or a `problem`. An
+//! answer without either is incomplete. A client that closes the connection stops the task.
+
+use super::problem::ApiError;
+use axum::response::Response;
+use bytes::Bytes;
+use futures::stream;
+use http::HeaderValue;
+use http::header::{CACHE_CONTROL, CONTENT_TYPE};
+use passquorum_sites_engine::profiles::profile_tasks::ProfileTaskError;
+use serde::Serialize;
+use serde_json::{Value, json};
+use std::convert::Infallible;
+use tokio::sync::{mpsc, oneshot};
+
+/// How many lines may wait for a slow client.
+const BUFFERED_LINES: usize = 4;
+
+/// Runs a task and returns its reports as the lines of the answer.
+pub(super) fn lines<T, F, Fut>(task: F) -> Response
+where
+    T: Serialize + Send + 'static,
+    F: FnOnce(mpsc::Sender<T>) -> Fut,
+    Fut: Future<Output = Result<(), ProfileTaskError>> + Send + 'static,
+{
+    let (line, reports) = mpsc::channel(BUFFERED_LINES);
+    let work = task(line);
+    let (failed, failure) = oneshot::channel();
+    tokio::spawn(async move {
+        if let Err(ProfileTaskError::Failed(why)) = work.await {
+            // If the receiver is gone, so is the client.
+            let _ = failed.send(ApiError::from(why));
+        }
+    });
+    let body = stream::unfold((reports, Some(failure)), |(mut reports, mut failure)| async move {
+        let line = match reports.recv().await {
+            Some(line) => json!(line),
+            None => problem(&failure.take()?.await.ok()?),
+        };
+        Some((Ok::<_, Infallible>(Bytes::from(format!("{line}\n"))), (reports, failure)))
+    });
+    let mut response = Response::new(axum::body::Body::from_stream(body));
+    let headers = response.headers_mut();
+    headers.insert(CONTENT_TYPE, HeaderValue::from_static("application/x-ndjson"));
+    headers.insert(CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    response
+}
+
+fn problem(problem: &ApiError) -> Value {
+    json!({ "problem": { "code": problem.code.as_str(), "detail": problem.detail, "remedy": problem.remedy() } })
+}
